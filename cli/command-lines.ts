@@ -42,7 +42,7 @@ export async function withSelectedCluster<T>(
   }
 }
 
-function targetFlags(namespace: string | undefined, contextFlag = '--context'): string[] {
+export function targetFlags(namespace: string | undefined, contextFlag = '--context'): string[] {
   const { context, kubeconfig } = selectedCluster;
   const flags = namespace ? ['-n', namespace] : [];
   if (context) flags.push(`${contextFlag}=${context}`);
@@ -50,7 +50,7 @@ function targetFlags(namespace: string | undefined, contextFlag = '--context'): 
   return flags;
 }
 
-const commandLine = (...words: readonly string[]) => words.map(quoteForShell).join(' ');
+export const commandLine = (...words: readonly string[]) => words.map(quoteForShell).join(' ');
 
 /** A kubectl command for the user to type: `kubectl -n shop get pods`. */
 export const kubectlLine = (namespace: string | undefined, ...args: readonly string[]) =>

@@ -55,7 +55,7 @@ export {
   toBaseUnit,
   ZONE_LABEL,
 } from './core';
-export { DEFAULT_METRICS_PORT } from './metrics';
+export { DEFAULT_METRICS_PORT, NEARLY_FULL_PERCENT } from './metrics';
 export { CLIENT_LABEL } from './network';
 export {
   checkBusyThreshold,
@@ -76,6 +76,7 @@ export {
   engineWarning,
   globCovers,
   HIGH_RESIDENT_SHARE,
+  INTERNAL_PASSWORD_KEY,
   isOlder,
   largestRoom,
   maxmemoryFor,

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 const read = (path: string) => readFileSync(join(__dirname, '..', path), 'utf8');
 
-/** The scripts that the command line sends to pods, which do not mount them. */
+/** The scripts that the command line prints, or sends to pods, which do not mount them. */
 export const SCRIPTS = {
   'dump.sh': read('cli/topology/dump.sh'),
   'restore-mark.sh': read('cli/topology/restore-mark.sh'),
@@ -17,6 +17,8 @@ export const SCRIPTS = {
   'distribute.sh': read('cli/topology/cluster/distribute.sh'),
   'distribute.lua': read('cli/topology/cluster/distribute.lua'),
   'large-key.lua': read('cli/topology/cluster/large-key.lua'),
+  // For the user's shell.
+  'steps.sh': read('cli/changes/steps.sh'),
   // The library's functions that those call.
   'group.sh': read('lib/server/scripts/group.sh'),
   'pieces.lua': read('lib/backup/pieces.lua'),

@@ -234,11 +234,12 @@ installed service): the installed StatefulSet, and the Service of the same name.
     "members" $s.members
     "pods" (join " " $s.memberNames)
     "removed-pods" (join " " $removed)
+    "unused-pods" (join " " (empty $s.storage.claim | ternary $oldPods $removed))
     "old-pods" (join " " $oldPods)
     "memory-settings" (printf "maxmemory-policy %s repl-backlog-size %d maxmemory %d" $s.maxmemoryPolicy (int64 $s.memory.backlog) (int64 $s.memory.maxmemory))
     "min-replicas" $s.failover.minReplicas
     "size" ($s.storage.claim).size
-    "stop-options" (ternary "" " --grace-period=1" $old.isDurable)
+    "stop-options" (ternary "" "--grace-period=1" $old.isDurable)
     "label-volumes" $new.claimEdits
     "confirm" (include "redisha.confirmation" .root)
   }}

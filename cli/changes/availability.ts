@@ -10,6 +10,7 @@ import {
   type KubeObject,
   pairObjects,
   type StatefulSet,
+  stopsSecondMember,
 } from '../kube';
 import { type RenderedRelease, releaseSelector } from '../release';
 import { replacesPods } from '../topology';
@@ -61,7 +62,9 @@ async function findDownBeforeLast(kubectl: Kubectl, group: RenderedRelease) {
     .catch(ignoreFailure('forbidden'));
   if (pods === undefined) return undefined;
   const readyNames = pods.filter(isReady).map(({ metadata }) => metadata.name);
-  return group.memberNames.slice(0, -1).find((name) => !readyNames.includes(name));
+  return group.memberNames.find(
+    (name) => !readyNames.includes(name) && stopsSecondMember(name, group.memberNames),
+  );
 }
 
 function countUnavailable({ spec: { replicas = 1 }, status }: StatefulSet): number {

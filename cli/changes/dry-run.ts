@@ -1,5 +1,6 @@
 // Reads the objects that are on the cluster, and what an apply would make of them.
 
+import { isDeepStrictEqual } from 'node:util';
 import { guide } from '../command-lines';
 import { NeedsAttentionError } from '../errors';
 import {
@@ -12,10 +13,12 @@ import {
   lastApplied,
   type Pair,
   pairObjects,
+  type Resource,
   releaseName,
   subtractObjects,
   writeManifests,
 } from '../kube';
+import { mapFewAtATime } from '../lists';
 import { checkKeptConfigMaps } from '../manifests';
 import { listSupportedKinds, releaseSelector } from '../release';
 import { differences } from './differences';
@@ -26,6 +29,12 @@ import { formatObstacles, paragraphs } from './preview';
 const SHOW_MANAGED_FIELDS = '--show-managed-fields';
 
 /**
+ * Without these flags, kubectl parses the API's schema again for each object, which is most of its
+ * CPU time. With them, it can fail on a change to a field that its version does not know.
+ */
+const WITHOUT_SCHEMA = ['--validate=ignore', '--openapi-patch=false'];
+
+/**
  * Reads the live objects of the releases in the manifests, and any objects of other owners that
  * the manifests would overwrite.
  *
@@ -34,14 +43,7 @@ const SHOW_MANAGED_FIELDS = '--show-managed-fields';
  */
 export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeObject[]) {
   const kinds = await listSupportedKinds(kubectl);
-  // Select by label only in a release's own namespace. In others, the label may belong to another
-  // release of the same name.
-  const lists = firstStatefulSets(manifests).map((set) =>
-    kubectl
-      .in(set.metadata.namespace)
-      .list(kinds, releaseSelector(String(releaseName(set))), SHOW_MANAGED_FIELDS),
-  );
-  const labeled: KubeObject[] = (await Promise.all(lists)).flat();
+  const labeled = await listOfReleases(kubectl, kinds, manifests, SHOW_MANAGED_FIELDS);
   // Look up the rest by name: objects in other namespaces, and those of other owners.
   const named = await kubectl
     .in(undefined)
@@ -50,6 +52,27 @@ export async function readInstalled(kubectl: Kubectl, manifests: readonly KubeOb
   for (const pair of pairObjects(installed, manifests)) checkOwner(pair);
   checkKeptConfigMaps(installed, manifests);
   return installed;
+}
+
+/**
+ * The live objects that have the label of a release in the manifests. It looks only in a release's
+ * own namespace, because in others, the label may belong to another release of the same name.
+ */
+export async function listOfReleases(
+  kubectl: Kubectl,
+  kinds: readonly Exclude<Resource, 'controllerrevisions.apps'>[],
+  manifests: readonly KubeObject[],
+  ...flags: string[]
+): Promise<KubeObject[]> {
+  const byNamespace = Map.groupBy(
+    firstStatefulSets(manifests),
+    ({ metadata }) => metadata.namespace,
+  );
+  const lists = await mapFewAtATime([...byNamespace], ([namespace, sets]) => {
+    const selector = releaseSelector(...sets.map((set) => String(releaseName(set))));
+    return kubectl.in(namespace).list(kinds, selector, ...flags);
+  });
+  return lists.flat();
 }
 
 /** @throws CommandError if the manifest must not replace the installed object */
@@ -75,7 +98,7 @@ export async function dryRun(
   kubectl: Kubectl,
   installed: readonly KubeObject[],
   manifests: readonly KubeObject[],
-  applyFlags: readonly string[] = [],
+  { isValidated = true } = {},
 ): Promise<KubeObject[]> {
   const pairs = pairObjects(installed, manifests);
   // If the API server rejects one change, kubectl prints no objects at all. So the dry run keeps
@@ -91,14 +114,23 @@ export async function dryRun(
   const replaced = pairs
     .filter(({ before, after }) => changesClaimTemplate(before, after))
     .map(({ before }) => before);
+  // The schema finds no fault in a manifest that has been applied before.
+  const needsSchema =
+    isValidated && (pairs.length < manifests.length || !pairs.every(wasLastApplied));
   const stored = await writeManifests(kubectl.in(undefined), installed, acceptableManifests, {
     isDryRun: true,
     replaced,
-    applyFlags,
+    applyFlags: needsSchema ? [] : WITHOUT_SCHEMA,
   }).catch((error) => explainRefusal(error, installed, manifests));
   return pairObjects(manifests, stored).map(({ before: manifest, after: result }) =>
     withFixedFields(result, manifest),
   );
+}
+
+function wasLastApplied({ before, after }: Pair): boolean {
+  // kubectl records an object without annotations with an empty map of them.
+  const recorded = { ...after, metadata: { annotations: {}, ...after.metadata } };
+  return isDeepStrictEqual(JSON.parse(lastApplied(before) ?? 'null'), recorded);
 }
 
 /** Without a PVC template, the pods need an emptyDir in its place. */
@@ -124,12 +156,14 @@ function explainRefusal(
 export async function dryRunOthers<T extends KubeObject>(
   kubectl: Kubectl,
   manifests: readonly T[],
-  applyFlags: readonly string[] = [],
+  options?: Parameters<typeof dryRun>[3],
 ) {
   if (manifests.length === 0) return [];
-  const installed = await kubectl.in(undefined).send(manifests, 'get', '--ignore-not-found');
+  const installed = await kubectl
+    .in(undefined)
+    .send(manifests, 'get', SHOW_MANAGED_FIELDS, '--ignore-not-found');
   const existing = pairObjects(installed, manifests).map(({ after }) => after);
-  const applied = await dryRun(kubectl, installed, existing, applyFlags);
+  const applied = await dryRun(kubectl, installed, existing, options);
   // A pair has two objects of the same kind as its manifest.
   return pairObjects(installed, applied) as Pair<T>[];
 }
@@ -137,15 +171,9 @@ export async function dryRunOthers<T extends KubeObject>(
 /** The fields that differ between two readings of an object that nobody has edited. */
 const VOLATILE_FIELD = /^(status|metadata\.(managedFields|resourceVersion))\b/;
 
-/**
- * Without these flags, kubectl parses the API's schema again for each object, which is most of its
- * CPU time. With them, it can fail on a change to a field that its version does not know.
- */
-const WITHOUT_SCHEMA = ['--validate=ignore', '--openapi-patch=false'];
-
 /** Those of the user's objects that an apply would create or change. All, if that is unknown. */
 export async function filterUnapplied(kubectl: Kubectl, manifests: readonly KubeObject[]) {
-  const reading = dryRunOthers(kubectl, manifests, WITHOUT_SCHEMA);
+  const reading = dryRunOthers(kubectl, manifests, { isValidated: false });
   const pairs = (await reading.catch(ignoreFailure())) ?? [];
   const isCurrent = ({ before, after }: Pair) =>
     differences(before, after).every(({ path }) => VOLATILE_FIELD.test(path));

@@ -1,16 +1,21 @@
 // Plans a change to a release: what it does, whether it is possible, and which steps it needs.
 
 export * from './availability';
+export { type Client, findReconnected } from './client-steps';
+export * from './commands';
 export * from './crds';
 export * from './dry-run';
-export { immutableChanges } from './immutable';
+export type { GroupOnCluster } from './group-state';
 export * from './peers';
 export * from './plan';
-export { canGenerate, listGeneratedKeys, needsNewVolumes } from './predicates';
+export { listGeneratedKeys } from './predicates';
 export * from './preview';
 export * from './running';
+export * from './schedule';
 export * from './steps';
+export { endsMigration, type Subject } from './subject';
 export * from './table';
 export * from './takeover';
 export * from './verdict';
+export { isDefaultClass, MOVE_ANNOTATION } from './volume-moves';
 export * from './workloads';

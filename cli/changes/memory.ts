@@ -1,6 +1,7 @@
 // Whether the data of a running release still fits after a change to its memory.
 
-import { MEBIBYTE } from '../../lib/internal';
+import { largestRoom, MEBIBYTE } from '../../lib/internal';
+import { parseQuantity } from '../kube';
 import type { RenderedRelease } from '../release';
 import { type Change, HEADROOM, type MemoryFit, maxmemory } from '../topology';
 
@@ -20,17 +21,32 @@ export const backlogSize = ({ conf }: RenderedRelease) => conf.number('repl-back
 const backlogGrowth = ({ before, after }: Change) =>
   Math.max(backlogSize(after) - backlogSize(before), 0);
 
-/** The backlog counts toward `maxmemory`, so a larger one displaces data as it fills. */
-const remainingRoom = (change: Change) => maxmemory(change.after) - backlogGrowth(change);
+/** The highest `maxmemory` that synth accepts for the server's container. */
+function largestMaxmemory(release: RenderedRelease): number {
+  const limit = release.pod.containers[0].resources?.limits?.memory;
+  if (limit === undefined) return Infinity;
+  const backlog = backlogSize(release);
+  return largestRoom(parseQuantity(limit), { backlog }) + backlog;
+}
 
-export const losesRoom = (change: Change) => remainingRoom(change) < maxmemory(change.before);
+/** Only a patch of the container's memory limit can cause this. */
+export const exceedsLimit = (release: RenderedRelease): boolean =>
+  maxmemory(release) > largestMaxmemory(release);
+
+export const usableMemory = (release: RenderedRelease): number =>
+  Math.min(maxmemory(release), largestMaxmemory(release));
+
+/** The backlog counts toward `maxmemory`, so a larger one displaces data as it fills. */
+const remainingRoom = (change: Change) => usableMemory(change.after) - backlogGrowth(change);
+
+export const losesRoom = (change: Change) => remainingRoom(change) < usableMemory(change.before);
 
 /**
  * Whether a server loses only the room for the backlog of its first replicas. That small share
  * matters only if the server is known to be nearly full, and cannot evict keys to make room.
  */
 function losesNegligibleRoom({ before, after, live }: Change): boolean {
-  const getsOnlyBacklog = before.members === 1 && maxmemory(after) >= maxmemory(before);
+  const getsOnlyBacklog = before.members === 1 && usableMemory(after) >= usableMemory(before);
   return getsOnlyBacklog && (evictsAnyKey(after) || live.usedMemory === undefined);
 }
 
@@ -43,7 +59,7 @@ export function evictsToFit(change: Change): boolean {
 }
 
 const canEvictToFit = ({ before, after }: Change) =>
-  !before.isDurable && before.replicas > 0 && evictsAnyKey(after);
+  !before.isDurable && before.replicas > 0 && evictsAnyKey(after) && !exceedsLimit(after);
 
 /** A cache that evicts to fit has a row of its own in the table of changes. */
 export function memoryFit(change: Change): MemoryFit {
@@ -64,8 +80,9 @@ export function describeMemoryChange(change: Change): string {
   const { before, after, live } = change;
   const growth = backlogGrowth(change);
   const backlogNote = growth > 0 ? `, with ${mebibytes(growth)} more backlog` : '';
-  const newLimit = mebibytes(maxmemory(after)) + backlogNote;
+  const limitNote = exceedsLimit(after) ? ' within the memory limit' : '';
+  const newLimit = mebibytes(usableMemory(after)) + limitNote + backlogNote;
   if (live.usedMemory === undefined)
-    return `maxmemory ${mebibytes(maxmemory(before))} -> ${newLimit}`;
+    return `maxmemory ${mebibytes(usableMemory(before))} -> ${newLimit}`;
   return `${mebibytes(live.usedMemory)} in use, maxmemory ${newLimit}`;
 }

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { LabelSelector } from 'kubernetes-types/meta/v1';
 import type { NetworkPolicyIngressRule, NetworkPolicyPeer } from 'kubernetes-types/networking/v1';
 import { RELEASE_LABEL } from '../../lib/internal';
-import type { KubeObject } from '../kube';
+import { includesPort, type KubeObject } from '../kube';
 import type { Topology } from '../topology';
 
 /** A rule without `from` allows any peer. */
@@ -19,17 +19,9 @@ export function allowedPeers(object: KubeObject, topology: Topology): NetworkPol
     .filter(({ podSelector }) => !podSelector?.matchLabels?.[RELEASE_LABEL]);
 }
 
-function opensServerPort({ ports }: NetworkPolicyIngressRule, { servers }: Topology): boolean {
-  // A rule without ports opens all of them, as does an entry without a port.
-  if (!ports?.length) return true;
-  return ports.some(({ protocol = 'TCP', port, endPort }) => {
-    if (protocol !== 'TCP') return false;
-    if (port === undefined) return true;
-    // A server's port has the name of its container.
-    if (typeof port === 'string') return port in servers;
-    return Object.values(servers).some((own = 0) => own >= port && own <= (endPort ?? port));
-  });
-}
+/** A server's port has the name of its container. */
+const opensServerPort = ({ ports }: NetworkPolicyIngressRule, { servers }: Topology): boolean =>
+  Object.entries(servers).some(([name, port = 0]) => includesPort(ports ?? [], 'TCP', port, name));
 
 /**
  * Whether the outer peer certainly includes every client of the inner one. For example, in the same

@@ -10,14 +10,13 @@ import {
   isHashedConfigMap,
   isSameRelease,
   type KubeObject,
-  objectReference,
   pairObjects,
   subtractObjects,
 } from '../kube';
 import { listReleases, type RenderedRelease } from '../release';
 import { type Change, type LiveState, type Row, selectTopology } from '../topology';
 import { type Effect, listEffects } from './effects';
-import { joinSteps, listSteps, resolveSteps, type Step } from './steps';
+import { joinSteps, listSteps, resolveSteps, type Step, type StepId } from './steps';
 import { listRows, startsEmpty } from './table';
 
 const WORST_FIRST = ['impossible', 'steps', 'rolls'] as const;
@@ -70,9 +69,11 @@ export interface Plan {
   readonly steps: readonly Step[];
 }
 
-export const restartsAll = ({ steps }: Plan) => steps.some(({ id }) => id === 'restart-all');
+export const hasStep = ({ steps }: Plan, wanted: StepId) => steps.some(({ id }) => id === wanted);
 
-export const updatesClients = ({ steps }: Plan) => steps.some(({ id }) => id === 'update-clients');
+export const restartsAll = (plan: Plan) => hasStep(plan, 'restart-all');
+
+export const updatesClients = (plan: Plan) => hasStep(plan, 'update-clients');
 
 /** The effects of applying changed manifests to installed releases. */
 export interface Changes {
@@ -82,8 +83,10 @@ export interface Changes {
   readonly added: readonly KubeObject[];
   /** Objects of another owner, such as a Helm chart, that the manifests overwrite. */
   readonly takenOver: readonly KubeObject[];
-  /** Objects that are no longer in the manifests, but that no step deletes. */
+  /** Objects that are no longer in the manifests. */
   readonly leftBehind: readonly KubeObject[];
+  /** What the cluster has shown of each release, by its title. Absent for two files. */
+  readonly live?: ReadonlyMap<string, LiveState>;
 }
 
 /** A release's workloads that are new or changed, and so may start pods. */
@@ -113,7 +116,7 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
     effects: listEffects(pairObjects(managed, after)),
     added: subtractObjects(after, before),
     takenOver: pairObjects(foreign, after).map((pair) => pair.after),
-    leftBehind: subtractObjects(managed, after).filter((object) => !isDeletedByStep(object, plans)),
+    leftBehind: subtractObjects(managed, after),
   };
 }
 
@@ -124,17 +127,6 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
 function withDeletedConfigMaps(before: readonly KubeObject[], after: readonly KubeObject[]) {
   const absent = subtractObjects(after.filter(isHashedConfigMap), before);
   return filterDeclared([...before, ...absent]);
-}
-
-function isDeletedByStep(object: KubeObject, plans: readonly Plan[]): boolean {
-  const steps = plans.find(({ change }) => change.before.owns(object))?.steps ?? [];
-  const actions = steps.flatMap((step) => step.actions);
-  return actions.some(
-    (action) =>
-      action.kind === 'kubectl' &&
-      action.args[0] === 'delete' &&
-      action.args.includes(objectReference(object)),
-  );
 }
 
 const findSameRelease = (releases: readonly RenderedRelease[], wanted: RenderedRelease) =>
@@ -193,6 +185,8 @@ export function splitByGroup(change: Change): Change[] {
  */
 const IDENTITY_ROW_IDS = ['name', 'kind'];
 
+const USUAL_STEPS: readonly StepId[] = ['apply', 'wait', 'delete-claims'];
+
 export function planChange(change: Change): Plan {
   const table = listRows(change.topology);
   const identityRows = table.filter(({ id }) => IDENTITY_ROW_IDS.includes(id));
@@ -209,9 +203,31 @@ export function planChange(change: Change): Plan {
 
   const steps = groups.flatMap((group) => {
     const stepIds = group.rows.flatMap((row) => row.steps ?? []);
-    return resolveSteps([...stepIds, 'apply', 'wait'], group.change);
+    return resolveSteps([...stepIds, ...USUAL_STEPS], group.change);
   });
-  return { change, verdict, rows, steps: joinSteps(change.topology, steps) };
+  // An interrupted run can leave steps that no row asks for.
+  const isUnfinished = steps.some(({ isRoutine, phase }) => !isRoutine && phase !== 'afterward');
+  return {
+    change,
+    verdict: isUnfinished ? 'steps' : verdict,
+    rows,
+    steps: joinSteps(change.topology, steps),
+  };
+}
+
+/** The steps of a release that is not installed. It may find the PVCs of an earlier install. */
+export function listInstallSteps(release: RenderedRelease, { live, takenOver }: Changes): Step[] {
+  const topology = selectTopology(release.descriptor);
+  const known = {
+    ...live?.get(release.title),
+    takesOver: takenOver.some((object) => release.owns(object)),
+    isInstall: true,
+  };
+  const steps = release.groups.flatMap((group) => {
+    const change = { before: group, after: group, topology, live: known };
+    return resolveSteps(['create-keys', 'create-secrets', ...USUAL_STEPS], change);
+  });
+  return joinSteps(topology, steps);
 }
 
 /** For sorting, with the worst verdict first. Of two equal verdicts, more steps come first. */
@@ -231,7 +247,7 @@ export function mergePlans(plans: readonly Plan[]): Plan {
   const allSteps = sorted.flatMap((plan) => plan.steps);
   // Each step once, in execution order, from the worst plan that has it.
   const steps = listSteps(worst.change.topology)
-    .map(([id]) => allSteps.find((step) => step.id === id))
+    .map(({ id }) => allSteps.find((step) => step.id === id))
     .filter((step) => step !== undefined);
   return { ...worst, rows: uniqueRowsWorstFirst(sorted.flatMap((plan) => plan.rows)), steps };
 }

@@ -3,7 +3,7 @@
 
 import { difference } from 'es-toolkit/array';
 import { filterKind, type KubeObject, pairObjects } from '../kube';
-import { isSameKey, type RenderedRelease, type SecretKey } from '../release';
+import { hasOwnPassword, isSameKey, type RenderedRelease, type SecretKey } from '../release';
 import type { Change } from '../topology';
 import { immutableChanges, volumeGrowth } from './immutable';
 
@@ -63,6 +63,10 @@ export const servicesWithNewClass = (change: Change) =>
     )
     .map(({ after }) => after);
 
+/** Whether an old or a new master accepts writes only while every replica is connected. */
+export const requiresAllReplicas = ({ before, after }: Change): boolean =>
+  [before, after].some(({ members, minReplicas }) => members > 1 && minReplicas === members - 1);
+
 export function changesPrimaryIpFamily(change: Change): boolean {
   return keptObjects(change, 'Service').some(({ before, after }) => {
     const oldFamily = before.spec.ipFamilies?.[0] ?? 'IPv4';
@@ -81,8 +85,7 @@ export function movedPasswords({ before, after }: Change): PasswordMove[] {
   if (before.descriptor.auth !== after.descriptor.auth) return [];
   const moves: PasswordMove[] = [];
   for (const [user, to] of after.passwords) {
-    // The internal user `members` has no password of its own. It uses that of `default`.
-    if (user === 'members') continue;
+    if (!hasOwnPassword(user)) continue;
     const from = before.passwords.get(user);
     if (from !== undefined && !isSameKey(from, to)) moves.push({ from, to });
   }
@@ -104,7 +107,8 @@ export function usersWithReusedKey(change: Change): string[] {
 export function missingSecrets(change: Change): SecretKey[] {
   const { before, after, live } = change;
   const copied = movedPasswords(change).map(({ to }) => to);
-  const available = [...before.secrets, ...copied, ...(live.secrets ?? [])];
+  const inUse = live.isInstall ? [] : before.secrets;
+  const available = [...inUse, ...copied, ...(live.secrets ?? [])];
   return after.secrets.filter((key) => !includesKey(available, key));
 }
 

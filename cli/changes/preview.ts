@@ -3,8 +3,6 @@
 import { type KubeObject, objectTitle } from '../kube';
 import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
-import type { SecretKey } from '../release';
-import { printable } from '../untrusted-text';
 import type { Detail } from './differences';
 import { type Changes, type MatchedRow, type Plan, rowVerdict } from './plan';
 import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
@@ -94,6 +92,3 @@ export function formatRow({ title, detail, reason, alternative }: MatchedRow): s
   const heading = detail === undefined ? title : `${title} (${detail})`;
   return item('* ', [`${heading}: ${reason}`, alternative].filter(Boolean).join('\n'));
 }
-
-export const formatKey = ({ secret, key }: SecretKey) =>
-  printable(key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`);

@@ -24,6 +24,7 @@ import {
   type StatefulSet,
   subtractObjects,
 } from '../kube';
+import { mapFewAtATime } from '../lists';
 import {
   findConfigFiles,
   findConfigMapName,
@@ -34,22 +35,13 @@ import {
   requestedSize,
   type SecretKey,
 } from '../release';
-import type { Change, LiveState } from '../topology';
+import type { Change, GroupState, LiveState } from '../topology';
 import { printable } from '../untrusted-text';
 import type { Effect } from './effects';
+import { type GroupOnCluster, readGroupState } from './group-state';
 import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
 import { missingSecrets } from './predicates';
-
-/** What is on the cluster for one replica group of a file. */
-export interface GroupOnCluster {
-  /** The group as defined in the file. */
-  readonly release: RenderedRelease;
-  /** Undefined before the first install, or if a run was interrupted while recreating it. */
-  readonly set?: StatefulSet;
-  /** Includes the group's pods and PVCs, and may include other objects. */
-  readonly objects: readonly KubeObject[];
-}
 
 /**
  * Compares against the running pods and the PVCs. If several revisions are running, the change
@@ -61,22 +53,44 @@ export async function compareWithRunning(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Promise<Changes> {
-  const setsByGroup = await Promise.all(
-    groups.map((group) => reconstructSets(kubectl, group, after)),
+  const setsByGroup = await mapFewAtATime(groups, (group) =>
+    reconstructSets(kubectl, group, after),
   );
   const comparisons = compareEachRevision(setsByGroup, before, after);
   for (const { change } of comparisons.flatMap(({ plans }) => plans)) checkHasSettings(change);
   // Only one comparison can be shown, so choose the one with the most changes.
   const countDetails = ({ effects }: Changes) => effects.flatMap(({ details }) => details).length;
   const [largest] = comparisons.sort((a, b) => countDetails(b) - countDetails(a));
-  const plans = await Promise.all(
-    largest.plans.map((_, releaseIndex) => {
-      const changes = comparisons.map((comparison) => comparison.plans[releaseIndex].change);
-      return planForAllRevisions(kubectl, changes);
-    }),
-  );
+  const live = await readGroupStates(kubectl, groups, before, after);
+  const plans = await mapFewAtATime([...largest.plans.keys()], (releaseIndex) => {
+    const changes = comparisons.map((comparison) => comparison.plans[releaseIndex].change);
+    const release = changes[0].after;
+    const takesOver = largest.takenOver.some((object) => release.owns(object));
+    return planForAllRevisions(kubectl, changes, { ...live.get(release.title), takesOver });
+  });
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
-  return { ...largest, effects: [...repairs, ...largest.effects], plans };
+  return { ...largest, effects: [...repairs, ...largest.effects], plans, live };
+}
+
+/** By the title of each release. */
+async function readGroupStates(
+  kubectl: Kubectl,
+  groups: readonly GroupOnCluster[],
+  before: readonly KubeObject[],
+  after: readonly KubeObject[],
+): Promise<Map<string, LiveState>> {
+  const states = await mapFewAtATime(groups, (group) => {
+    const { release } = group;
+    const newSet = findDryRunResult(release, after);
+    return readGroupState(kubectl.in(release.namespace), group, newSet, before);
+  });
+  const live = new Map<string, { groups: Map<string, GroupState> }>();
+  for (const [index, { release }] of groups.entries()) {
+    const known = live.get(release.title) ?? { groups: new Map() };
+    known.groups.set(release.group, states[index]);
+    live.set(release.title, known);
+  }
+  return live;
 }
 
 /**
@@ -117,10 +131,14 @@ function compareEachRevision(
 }
 
 /** @param changes the change to one release, from each of its running revisions */
-async function planForAllRevisions(kubectl: Kubectl, changes: readonly Change[]): Promise<Plan> {
+async function planForAllRevisions(
+  kubectl: Kubectl,
+  changes: readonly Change[],
+  known: LiveState,
+): Promise<Plan> {
   const plans = changes.map(async (change) => {
     const live = await readLiveState(kubectl.in(change.after.namespace), change);
-    return planChange({ ...change, live });
+    return planChange({ ...change, live: { ...known, ...live } });
   });
   return mergePlans(await Promise.all(plans));
 }

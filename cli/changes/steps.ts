@@ -1,138 +1,105 @@
-// The steps that a change to a release can need. The table of changes (table.ts) names them by
-// their IDs. `diff` prints them, and `apply` performs them.
+// The steps that a change to a release can need, in their order. The table of changes (table.ts)
+// names them by their IDs. `diff` and the Helm chart print them, and `apply` performs them.
 
 import { guide } from '../command-lines';
-import { objectReference, podNames, type StatefulSet, sharedSelectorLabels } from '../kube';
 import { withoutDuplicates } from '../lists';
-import { claimName, type RenderedRelease, redisCliCommand, requestedSize } from '../release';
+import { claimName, formatKey, isSameKey, redisCliCommand, type SecretKey } from '../release';
 import {
   type Action,
   type Change,
   EXEC_PERMISSION,
   execAction,
+  type GroupState,
   isMigrating,
   kubectlAction,
-  listSets,
-  maxmemory,
-  removedGroups,
+  type PasswordAction,
+  type StepRequest,
   type StepType,
   type Topology,
 } from '../topology';
 import { retention } from './backups';
-import { backlogSize, policy } from './memory';
-import { changedJobs, missingSecrets, movedPasswords, servicesWithNewClass } from './predicates';
+import { describeSubject, findState, listEarlierClaims, type Subject } from './subject';
 
-/** One step of a change. A step without actions is manual. */
-export interface Step extends Omit<StepType, 'actions'> {
+type SharedStep = StepType<Change, Subject>;
+
+/** Other steps, such as those for the user's workloads, go between the phases (schedule.ts). */
+export type Phase = 'prepare' | 'change' | 'roll' | 'finish' | 'afterward';
+
+/** A step with what it does in one change. */
+export interface Step extends Omit<SharedStep, 'text' | 'actions' | 'isNeeded' | 'isDue'> {
   readonly id: string;
+  readonly phase: Phase;
+  readonly text: string;
   readonly actions: readonly Action[];
 }
 
-const removedMembers = ({ before, after }: Change) =>
-  podNames(after.group, after.members, before.members);
+export const deleteActions = (references: readonly string[], ...flags: string[]): Action[] =>
+  references.length === 0
+    ? []
+    : [kubectlAction('delete', ...references, ...flags, '--ignore-not-found')];
 
-const deleteAction = (references: string[]) =>
-  kubectlAction('delete', ...references, '--ignore-not-found');
+/** With -e, redis-cli exits with an error if the server replies with one. */
+const configureActions = (pods: readonly string[], ...settings: readonly string[]): Action[] =>
+  pods.map((pod) => execAction(pod, redisCliCommand('-e', 'CONFIG', 'SET', ...settings)));
 
-/** The kubectl flag that patches the size of a PVC. */
-export const resizePatch = (storage?: string) =>
-  `--patch=${JSON.stringify({ spec: { resources: { requests: { storage } } } })}`;
-
-/** The flag that selects the members of these StatefulSets, and their PVCs. */
-function selectMembers(sets: readonly StatefulSet[]): string {
-  const labels = Object.entries(sharedSelectorLabels(sets));
-  return `--selector=${labels.map(([key, value]) => `${key}=${value}`).join(',')}`;
+/** The arguments for kubectl that change the size of a member's PVC. */
+export function resizeArguments(pod: string, storage?: string): string[] {
+  const patch = { spec: { resources: { requests: { storage } } } };
+  return ['patch', 'pvc', claimName(pod), `--patch=${JSON.stringify(patch)}`];
 }
-
-/**
- * A client-side apply would merge the old and new selectors of another owner's Services, so a
- * server-side apply comes first. The client-side apply then records the last-applied configuration,
- * without which later applies could not remove fields.
- */
-const TAKEOVER_ACTIONS: Action[] = [{ kind: 'apply', serverSide: true }, { kind: 'apply' }];
-
-function applyActions({ before, after }: Change): Action[] {
-  // A migration takes over the Services of its source.
-  const endsMigration = isMigrating(before) && !isMigrating(after);
-  return endsMigration ? TAKEOVER_ACTIONS : [{ kind: 'apply' }];
-}
-
-const waitAction = ({ group }: RenderedRelease) =>
-  kubectlAction('rollout', 'status', `statefulset/${group}`, '--timeout=15m');
 
 const canBackUp = ({ before }: Change) => retention(before) > 0 && before.replicas > 0;
 
-/** Runs commands for one member after another. A replica is ready only once it has all data. */
-function forEachMember(
-  { group, members, memberNames }: RenderedRelease,
-  listCommands: (pod: string) => string[][],
-): Action {
-  const condition = `--for=jsonpath={.status.readyReplicas}=${members}`;
-  const wait = ['wait', `statefulset/${group}`, condition, '--timeout=15m'];
-  const commands = memberNames.flatMap((pod) => [...listCommands(pod), wait]);
-  return { kind: 'sequence', commands: [wait, ...commands] };
+/** Once the manifests are applied, a backup would have the new format, whatever the master runs. */
+const isBeforeUpgrade = ({ hasOldEngine }: GroupState, { isAsked }: StepRequest<Change>) =>
+  isAsked && hasOldEngine;
+
+const isBeforeScaling = ({ mustScale }: GroupState, { isAsked }: StepRequest<Change>) =>
+  isAsked && mustScale;
+
+/** Whether each pod can be replaced together with its volume, so that it restarts only once. */
+function replacesInOnePass(state: GroupState, { change, askedIds }: StepRequest<Change>): boolean {
+  const { before, after } = change;
+  if (state.isMove) return true;
+  const needsOwnRollout =
+    before.members !== after.members ||
+    before.conf.persistence !== after.conf.persistence ||
+    isMigrating(before) ||
+    askedIds.includes('restart-all');
+  const replacesAll = state.toReplace.length === after.members;
+  return replacesAll && state.replacesPods && state.areAllReady && !needsOwnRollout;
 }
 
-function deleteSnapshotActions({ after }: Change): Action[] {
-  if (!after.claimTemplate) return [];
-  const pods = podNames(after.group, 0, after.replicas);
-  return pods.map((pod) => execAction(pod, ['rm', '-f', '/data/dump.rdb']));
-}
+const REPLACE_VOLUMES = {
+  title: 'Replacing the volumes',
+  needs: [EXEC_PERMISSION, 'delete pods', 'delete persistentvolumeclaims'],
+  text: ({ toReplace }) =>
+    `Give ${toReplace.map(({ pod }) => pod).join(', ')} new volumes. One replica at a time loses ` +
+    'its old volume and copies the data from the master, and only while all others are in sync.',
+  actions: ({ group, pods, toReplace: volumes }) =>
+    volumes.length === 0 ? [] : [{ kind: 'replace-volumes', group, pods, volumes }],
+} satisfies SharedStep;
 
-function deleteMemberActions(change: Change): Action[] {
-  const hasClaims = change.before.claimTemplate !== undefined;
-  const references = removedMembers(change).flatMap((pod) =>
-    hasClaims ? [`service/${pod}`, `pvc/${claimName(pod)}`] : [`service/${pod}`],
+function describePasswords(passwords: Subject['passwords']): string {
+  const parts = passwords.map(
+    ({ key, sameAs }) =>
+      `${formatKey(key)} (${sameAs ? `a copy of ${formatKey(sameAs)}` : 'a random password'})`,
   );
-  return [deleteAction(references)];
+  return `Create ${parts.join(', ')}. A key that exists stays as it is.`;
 }
 
-/** The backlog counts toward `maxmemory`, so it shrinks too. */
-function evictKeyActions({ before, after }: Change): Action[] {
-  const settings = {
-    'maxmemory-policy': policy(after),
-    'repl-backlog-size': backlogSize(after),
-    maxmemory: maxmemory(after),
-  };
-  const words = Object.entries(settings).flat().map(String);
-  const command = redisCliCommand('-e', 'CONFIG', 'SET', ...words);
-  return before.memberNames.map((pod) => execAction(pod, command));
-}
-
-function labelVolumeActions({ before, after }: Change): Action[] {
-  const selector = selectMembers([after.statefulSet]);
-  return (['labels', 'annotations'] as const).flatMap((field) => {
-    const [old, wanted] = [before, after].map(
-      (side) => side.claimTemplate?.metadata?.[field] ?? {},
-    );
-    const changed = Object.keys(wanted).filter((key) => wanted[key] !== old[key]);
-    const removed = Object.keys(old).filter((key) => !Object.hasOwn(wanted, key));
-    const edits = [
-      ...changed.map((key) => `${key}=${wanted[key]}`),
-      ...removed.map((key) => `${key}-`),
-    ];
-    if (edits.length === 0) return [];
-    const verb = field === 'labels' ? 'label' : 'annotate';
-    return kubectlAction(verb, 'pvc', selector, '--overwrite', '--', ...edits);
-  });
-}
-
-/** A group's objects are those named after it or after a member, such as the member's Service. */
-function deleteGroupAction({ group, memberNames, objects }: RenderedRelease): Action {
-  const names = [group, ...memberNames];
-  const groupObjects = objects.filter(({ metadata }) => names.includes(metadata.name));
-  const claims = memberNames.map((pod) => `pvc/${claimName(pod)}`);
-  return deleteAction([...groupObjects.map(objectReference), ...claims]);
-}
-
-/** The steps that prepare for a change, before anything is applied, in execution order. */
-const PREPARATION = {
-  backup: { text: 'Take a backup, unless the data is disposable.' },
+const PREPARE = {
+  backup: {
+    text: 'Take a backup, unless the data is disposable.',
+    verb: ['backup', 'download'],
+  },
   'save-data': {
     text:
       'Save the data with `backup download`, because that is the only way back: ' +
       `${guide('operate/roll-back-an-upgrade')}.`,
+    verb: ['backup', 'download'],
     isNeeded: (change) => !canBackUp(change),
+    isDue: isBeforeUpgrade,
   },
   'check-memory': {
     text:
@@ -177,39 +144,46 @@ const PREPARATION = {
       `${guide('bring-your-own-certificates')}.`,
   },
   'client-certificates': { text: "Give every client a certificate from the release's CA." },
+  'check-earlier-claims': {
+    text: ({ earlierClaims }) =>
+      `Check that you do not need the data on ${earlierClaims.join(', ')}, if such PVCs are left ` +
+      'from before the emptyDir. The move deletes them.',
+    isDue: (state) => listEarlierClaims(state).length > 0,
+  },
+  'create-keys': {
+    text: ({ otherKeys }) =>
+      `Create what the new pods need, if it is missing: ${otherKeys.map(formatKey).join(', ')}.`,
+    isNeeded: (change) => describeSubject(change).otherKeys.length > 0,
+  },
   'create-secrets': {
-    text:
-      'Create the Secret keys that the new pods need, if they do not exist yet. For a password, ' +
-      `see ${guide('secure-a-release/create-the-passwords')}.`,
-    actions: (change) => missingSecrets(change).map((key) => ({ kind: 'secret', key })),
+    text: ({ passwords }) => describePasswords(passwords),
+    title: 'Writing the passwords',
+    actions: ({ passwords }) => [...passwords],
   },
-  'copy-passwords': {
-    text: 'Copy the current passwords to their new keys.',
-    actions: (change) =>
-      movedPasswords(change).map(({ from, to }) => ({ kind: 'secret', key: to, sameAs: from })),
-  },
-} satisfies Record<string, StepType>;
+} satisfies Record<string, SharedStep>;
 
-/** The steps that change the release, in execution order. */
-export const ROLLOUT = {
+const CHANGE = {
   'upgrade-backup': {
     text: 'Take a backup, which is the only way back. Pruning spares it for 30 days.',
     title: 'Taking a backup',
     needs: ['create jobs.batch'],
     isNeeded: canBackUp,
-    actions: () => [{ kind: 'backup' }],
+    isDue: isBeforeUpgrade,
+    actions: ({ name }) => [{ kind: 'backup', release: name }],
   },
   switchover: {
     text: 'Make member 0 the master, unless it already is.',
     title: 'Moving the master to the first member',
     needs: [EXEC_PERMISSION, 'delete pods'],
-    actions: ({ before }) => [{ kind: 'switchover', to: `${before.group}-0` }],
+    isDue: isBeforeScaling,
+    onlyIf: 'not-applied',
+    actions: ({ oldPods }) => [{ kind: 'switchover', pods: oldPods }],
   },
   'evict-keys': {
     text: 'Give the running members the new memory settings, so that they evict keys.',
     title: 'Evicting keys',
     needs: [EXEC_PERMISSION],
-    actions: evictKeyActions,
+    actions: ({ oldPods, memorySettings }) => configureActions(oldPods, ...memorySettings),
   },
   'lower-min-replicas': {
     text:
@@ -217,58 +191,39 @@ export const ROLLOUT = {
       'writes.',
     title: 'Lowering min-replicas-to-write',
     needs: [EXEC_PERMISSION],
-    // With -e, redis-cli exits with an error if the server replies with one.
-    actions: ({ after: { memberNames, minReplicas } }) =>
-      memberNames.map((pod) =>
-        execAction(
-          pod,
-          redisCliCommand('-e', 'CONFIG', 'SET', 'min-replicas-to-write', `${minReplicas}`),
-        ),
-      ),
+    isDue: isBeforeScaling,
+    onlyIf: 'not-applied',
+    actions: ({ pods, minReplicas }) =>
+      configureActions(pods, 'min-replicas-to-write', minReplicas),
   },
   'scale-down': {
     text: 'Scale down the StatefulSet, so that the new pods never see the removed members.',
     title: 'Removing the surplus pods',
     needs: ['patch statefulsets.apps --subresource=scale', 'delete pods'],
-    actions: (change) => [
-      kubectlAction(
-        'scale',
-        'statefulset',
-        change.after.group,
-        `--replicas=${change.after.members}`,
-      ),
+    isDue: isBeforeScaling,
+    onlyIf: 'not-applied',
+    actions: ({ group, members, removedPods }) => [
+      kubectlAction('scale', 'statefulset', group, `--replicas=${members}`),
       // Unlike `kubectl scale`, this waits until the pods are gone.
-      deleteAction(removedMembers(change).map((pod) => `pod/${pod}`)),
+      ...deleteActions(removedPods.map((pod) => `pod/${pod}`)),
     ],
   },
   'expand-volumes': {
-    text:
-      'Expand the PVCs. If their StorageClass lacks `allowVolumeExpansion`, ' +
-      'replace the PVCs one at a time after the rollout instead: ' +
+    text: ({ volumeSize }) =>
+      `Expand the PVCs to ${volumeSize}. If their StorageClass lacks \`allowVolumeExpansion\`, ` +
+      'replace them one at a time after the rollout instead: ' +
       `${guide('operate/replace-a-members-volume')}.`,
-    actions: ({ before, after }) =>
-      before.memberNames.map((pod) =>
-        kubectlAction(
-          'patch',
-          'pvc',
-          claimName(pod),
-          resizePatch(requestedSize(after.claimTemplate)),
-        ),
-      ),
+    title: 'Expanding the volumes',
+    needs: ['patch persistentvolumeclaims'],
+    isDue: ({ toExpand }) => toExpand.length > 0,
+    actions: ({ toExpand, volumeSize }) =>
+      toExpand.map((pod) => kubectlAction(...resizeArguments(pod, volumeSize))),
   },
   'label-volumes': {
     text: 'Give the existing PVCs the new labels and annotations.',
     title: 'Labeling the volumes',
     needs: ['patch persistentvolumeclaims'],
-    actions: labelVolumeActions,
-  },
-  'orphan-pods': {
-    text: 'Delete the StatefulSet, but not its pods. Applying recreates it.',
-    title: 'Deleting the StatefulSet, keeping its pods',
-    needs: ['delete statefulsets.apps', 'create statefulsets.apps'],
-    actions: ({ after }) => [
-      kubectlAction('delete', 'statefulset', after.group, '--cascade=orphan'),
-    ],
+    actions: ({ claimEdits }) => claimEdits.map((args) => kubectlAction(...args)),
   },
   'delete-jobs': {
     text:
@@ -276,17 +231,38 @@ export const ROLLOUT = {
       'completed, remove the `restore` or `copy` setting instead.',
     title: 'Deleting the Job',
     needs: ['delete jobs.batch'],
-    actions: (change) => [deleteAction(changedJobs(change).map(objectReference))],
+    onlyIf: 'apply-is-refused',
+    actions: ({ jobs }) => deleteActions(jobs),
   },
   'delete-services': {
     text: 'Delete the Service. Applying recreates it, with a new address.',
     title: 'Deleting the Service',
     needs: ['delete services'],
-    actions: (change) => [deleteAction(servicesWithNewClass(change).map(objectReference))],
+    onlyIf: 'apply-is-refused',
+    actions: ({ services }) => deleteActions(services),
+  },
+  'orphan-pods': {
+    text: 'Delete the StatefulSet, but not its pods. Applying recreates it.',
+    title: 'Deleting the StatefulSet, keeping its pods',
+    needs: ['delete statefulsets.apps', 'create statefulsets.apps'],
+    isDue: ({ mustRecreate }) => mustRecreate,
+    onlyIf: 'apply-is-refused',
+    actions: ({ group }) => deleteActions(['statefulset', group], '--cascade=orphan'),
   },
   apply: {
     text: 'Apply the manifests.',
-    actions: applyActions,
+    title: 'Applying the manifests',
+    isRoutine: true,
+    // A client-side apply would merge the old and new selectors of another owner's Services, so a
+    // server-side apply comes first. The client-side apply then records the last-applied
+    // configuration, without which later applies could not remove fields.
+    actions: ({ takesOver }) =>
+      takesOver ? [{ kind: 'apply', serverSide: true }, { kind: 'apply' }] : [{ kind: 'apply' }],
+  },
+  'replace-volumes': {
+    ...REPLACE_VOLUMES,
+    holdsRollout: true,
+    isDue: replacesInOnePass,
   },
   'restart-all': {
     text: 'Delete all pods at once.',
@@ -294,94 +270,126 @@ export const ROLLOUT = {
     needs: ['delete pods'],
     // The apply itself replaces a release's only pod.
     isNeeded: ({ after }) => after.groups.flatMap((group) => group.memberNames).length > 1,
-    actions: ({ before, after }) => {
-      // A master whose data is not on a disk would wait for new pods, which cannot copy from it.
-      const options = before.isDurable ? [] : ['--grace-period=1'];
-      return [kubectlAction('delete', 'pods', selectMembers(listSets(after)), ...options)];
-    },
+    onlyIf: 'pods-are-outdated',
+    actions: ({ selector, stopOptions }) => [
+      kubectlAction('delete', 'pods', `--selector=${selector}`, ...stopOptions),
+    ],
   },
+} satisfies Record<string, SharedStep>;
+
+const ROLL = {
   'update-clients': { text: 'Roll out the new connection settings to all clients.' },
-  'restart-in-order': {
-    text: 'Replace the pods in this order, each once all members are ready.',
-    actions: ({ after }) => [forEachMember(after, (pod) => [['delete', 'pod', pod]])],
-  },
   wait: {
     text: 'Wait for the rollout.',
-    actions: ({ after }) => [waitAction(after)],
+    title: 'Waiting for the pods',
+    isRoutine: true,
+    actions: ({ group, pods }) => [{ kind: 'rollout', group, pods }],
   },
-  'replace-volumes': {
-    text:
-      'Replace the PVC and the pod of each member, once all members are ready. First delete any ' +
-      'PVC that is still `Pending`, as after a wrong StorageClass, and its pod: it has no data.',
-    actions: ({ after }) => [
-      forEachMember(after, (pod) => [
-        ['delete', 'pvc', claimName(pod), '--wait=false'],
-        ['delete', 'pod', pod],
-      ]),
-    ],
-  },
-  'delete-claims': {
-    text: 'Delete the old PVCs, unless you need them.',
-    actions: ({ before }) => [
-      deleteAction(before.memberNames.map((pod) => `pvc/${claimName(pod)}`)),
-    ],
-  },
+} satisfies Record<string, SharedStep>;
+
+const FINISH = {
   'delete-snapshots': {
     text:
       'Delete the leftover `dump.rdb` on each member. Otherwise, a restart of all pods would ' +
       'load outdated data.',
     title: 'Deleting the old snapshots',
     needs: [EXEC_PERMISSION],
-    actions: deleteSnapshotActions,
+    isDue: ({ hasOldSnapshots }, { isAsked }) => isAsked || hasOldSnapshots,
+    actions: ({ podsWithClaims }) =>
+      podsWithClaims.map((pod) => execAction(pod, ['rm', '-f', '/data/dump.rdb'])),
   },
-  'delete-members': {
-    text: 'Delete the Services of the removed members, and their PVCs unless you need them.',
-    actions: deleteMemberActions,
+  'enlarge-volumes': {
+    ...REPLACE_VOLUMES,
+    isDue: (state, request) => !replacesInOnePass(state, request),
   },
-  'delete-groups': {
-    text: 'Delete the removed StatefulSets with their other objects and their PVCs.',
-    actions: (change) => removedGroups(change).map(deleteGroupAction),
+} satisfies Record<string, SharedStep>;
+
+const AFTERWARD = {
+  'delete-claims': {
+    text: 'Delete the PVCs that no member uses now, unless you need them.',
+    isManual: true,
+    actions: ({ unusedClaims }) => deleteActions(unusedClaims.map((claim) => `pvc/${claim}`)),
   },
-} satisfies Record<string, StepType>;
+} satisfies Record<string, SharedStep>;
 
-export type StepId = keyof typeof PREPARATION | keyof typeof ROLLOUT;
+export const STEPS = { ...PREPARE, ...CHANGE, ...ROLL, ...FINISH, ...AFTERWARD };
 
-/** All steps of a topology, as pairs of an ID and a definition, in execution order. */
-export const listSteps = ({ changeSteps }: Topology): [string, StepType][] =>
-  Object.entries({ ...PREPARATION, ...changeSteps, ...ROLLOUT });
+export type StepId = keyof typeof STEPS;
 
-/** The steps with these IDs, in execution order, except those that this change does not need. */
-export function resolveSteps(ids: readonly string[], change: Change): Step[] {
+interface ListedStep {
+  readonly id: string;
+  readonly phase: Phase;
+  readonly type: StepType<Change, Subject & Change>;
+}
+
+const inPhase = (phase: Phase, types: Record<string, ListedStep['type']>): ListedStep[] =>
+  Object.entries(types).map(([id, type]) => ({ id, phase, type }));
+
+/** All steps of a topology, in execution order. */
+export function listSteps({ changeSteps }: Topology): ListedStep[] {
+  const own = Object.groupBy(inPhase('change', changeSteps), ({ type }) =>
+    type.actions ? 'automatic' : 'manual',
+  );
+  return [
+    ...(own.manual ?? []).map((step): ListedStep => ({ ...step, phase: 'prepare' })),
+    ...inPhase('prepare', PREPARE),
+    ...(own.automatic ?? []),
+    ...inPhase('change', CHANGE),
+    ...inPhase('roll', ROLL),
+    ...inPhase('finish', FINISH),
+    ...inPhase('afterward', AFTERWARD),
+  ];
+}
+
+/** The steps that are due for one group, if the rows of the table ask for these. */
+export function resolveSteps(askedIds: readonly string[], change: Change): Step[] {
+  const subject = { ...describeSubject(change), ...change };
+  const state = findState(change);
   const steps: Step[] = [];
-  for (const [id, type] of listSteps(change.topology)) {
-    if (!ids.includes(id)) continue;
-    if (type.isNeeded && !type.isNeeded(change)) continue;
-    const isManual = type.actions === undefined;
-    const actions = type.actions?.(change) ?? [];
-    if (isManual || actions.length > 0) steps.push({ ...type, id, actions });
+  for (const { id, phase, type } of listSteps(change.topology)) {
+    const { isNeeded, isDue, ...fields } = type;
+    const isAsked = askedIds.includes(id) && (isNeeded?.(change) ?? true);
+    if (!(state && isDue ? isDue(state, { change, askedIds, isAsked }) : isAsked)) continue;
+    const actions = type.actions?.(subject);
+    if (actions?.length === 0) continue;
+    const text = typeof type.text === 'string' ? type.text : type.text(subject);
+    steps.push({ isManual: !actions, ...fields, id, phase, text, actions: actions ?? [] });
   }
   return steps;
 }
 
-/** @param takesOver whether the new release overwrites objects of another owner */
-export function listInstallSteps(release: RenderedRelease, takesOver: boolean): Step[] {
-  const secrets = release.secrets.map((key): Action => ({ kind: 'secret', key }));
-  const steps: Step[] = [
-    { ...PREPARATION['create-secrets'], id: 'create-secrets', actions: secrets },
-    { ...ROLLOUT.apply, id: 'apply', actions: takesOver ? TAKEOVER_ACTIONS : [{ kind: 'apply' }] },
-    { ...ROLLOUT.wait, id: 'wait', actions: release.groups.map(waitAction) },
-  ];
-  return steps.filter(({ actions }) => actions.length > 0);
+/**
+ * Narrows the steps for Secrets to these keys, for a caller who has looked. The keys that only the
+ * user can create are no step then, because that caller refuses to go on without them.
+ */
+export function withMissingKeys(
+  steps: readonly Step[],
+  missing: readonly SecretKey[],
+  needs?: readonly string[],
+): Step[] {
+  const planned = steps
+    .flatMap(({ actions }) => actions)
+    .filter((action) => action.kind === 'password');
+  const actions = missing.map(
+    (key): PasswordAction =>
+      planned.find((action) => isSameKey(action.key, key)) ?? { kind: 'password', key },
+  );
+  const others = steps.filter(({ id }) => id !== 'create-keys' && id !== 'create-secrets');
+  if (actions.length === 0) return others;
+  const text = describePasswords(actions);
+  const { title } = PREPARE['create-secrets'];
+  return [...others, { id: 'create-secrets', phase: 'prepare', text, title, needs, actions }];
 }
 
-/** Joins the steps of several groups: each step once, with the actions of all groups. */
+/** Joins the steps of several groups: each step once, with the texts and actions of all groups. */
 export function joinSteps(topology: Topology, steps: readonly Step[]): Step[] {
   const joined: Step[] = [];
-  for (const [id] of listSteps(topology)) {
+  for (const { id } of listSteps(topology)) {
     const occurrences = steps.filter((step) => step.id === id);
     if (occurrences.length === 0) continue;
-    const actions = occurrences.flatMap((step) => step.actions);
-    joined.push({ ...occurrences[0], actions: withoutDuplicates(actions) });
+    const text = withoutDuplicates(occurrences.map((step) => step.text)).join('\n');
+    const actions = withoutDuplicates(occurrences.flatMap((step) => step.actions));
+    joined.push({ ...occurrences[0], text, actions });
   }
   return joined;
 }

@@ -37,7 +37,15 @@ import {
   readsOldData,
 } from './engines';
 import { findExposures } from './exposure';
-import { describeMemoryChange, evictsAnyKey, evictsMore, evictsToFit, memoryFit } from './memory';
+import {
+  describeMemoryChange,
+  evictsAnyKey,
+  evictsMore,
+  evictsToFit,
+  exceedsLimit,
+  memoryFit,
+  usableMemory,
+} from './memory';
 import {
   addedModules,
   changedJobs,
@@ -50,6 +58,7 @@ import {
   movedPasswords,
   needsNewVolumes,
   removedModules,
+  requiresAllReplicas,
   servicesWithNewClass,
   skipsFullSync,
   toggledCommands,
@@ -72,10 +81,6 @@ function movesVolumes(change: Change): boolean {
   const hasReplicas = (side: RenderedRelease) => side.replicas > 1 && !isMigrating(side);
   return needsNewVolumes(change) && staysOn(change, hasReplicas);
 }
-
-/** Whether the master accepts writes only while every replica is connected. */
-const requiresAllReplicas = ({ members, minReplicas }: RenderedRelease) =>
-  members > 1 && minReplicas === members - 1;
 
 /** Whether `tls-auth-clients` changes from one value to another. */
 const changesClientAuthentication = ({ before, after }: Change, from: string, to: string) =>
@@ -206,9 +211,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     reason:
       'If `minReplicasToWrite` equals the number of Redis replicas (`members` minus one), the ' +
       'master rejects writes for as long as any pod is being replaced.',
-    when: (change) =>
-      replacesPods(change) &&
-      (requiresAllReplicas(change.before) || requiresAllReplicas(change.after)),
+    when: (change) => replacesPods(change) && requiresAllReplicas(change),
   },
 
   // Authentication
@@ -242,7 +245,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'auth.acl.{secret,internalKey}',
       'auth.{acl,fromSecret}.users.{secret,passwordKey}',
     ],
-    steps: ['copy-passwords'],
+    steps: ['create-secrets'],
     reason:
       'If the new key holds a different password, the new pods reject the old pods and your ' +
       'clients.',
@@ -265,7 +268,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'new-secret',
     title: 'Use a new Secret key',
     props: ['auth.{acl,fromSecret}.users.name', '{proxy,metrics}.enabled', 'pod.{env,volumes}'],
-    steps: ['create-secrets'],
+    steps: ['create-keys', 'create-secrets'],
     reason: 'A pod does not start until all its Secret keys exist.',
     background: 'A new user is one example. If the keys exist, a rolling update is enough.',
     when: (change) => missingSecrets(change).length > 0,
@@ -311,7 +314,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'tls.{fromSecret,certManager}.ca.fromConfigMap.{name,key}',
       'tls.{fromSecret,certManager}.ca.fromSecret.{secret,key}',
     ],
-    steps: ['check-ca', 'create-secrets'],
+    steps: ['check-ca', 'create-keys'],
     reason: 'Members reject a certificate from a CA that they do not trust.',
     when: (change) =>
       staysOn(change, hasTls) && differs(change, (release) => release.certificateSource),
@@ -402,6 +405,16 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       `files: ${guide('operate/rewrite-the-data-files')}.`,
     when: (change) => memoryFit(change) === 'full',
     describe: describeMemoryChange,
+  },
+  {
+    id: 'memory-above-limit',
+    title: 'Patch the memory limit too close to `maxmemory`',
+    props: [],
+    reason:
+      'A patch leaves `maxmemory` as it is, so the server can be OOM-killed before it is full. ' +
+      'Set `resources.redis.memoryLimit` instead, which `maxmemory` follows.',
+    dataRisk: 'at risk once it outgrows the memory limit',
+    when: (change) => exceedsLimit(change.after) && differs(change, usableMemory),
   },
   {
     id: 'smaller-cache',
@@ -685,7 +698,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'fewer-members',
     title: 'Remove members',
     props: ['members'],
-    steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-members'],
+    steps: ['switchover', 'lower-min-replicas', 'scale-down', 'delete-claims'],
     reason: 'The master must stop expecting the removed replicas first, or it would reject writes.',
     background: 'Even with the steps, writes pause once for several seconds.',
     when: ({ before, after }) => after.members < before.members,
@@ -734,7 +747,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     id: 'first-volumes',
     title: 'Move from an emptyDir to PVCs',
     props: ['storage.emptyDir'],
-    steps: ['orphan-pods', 'restart-in-order'],
+    steps: ['check-earlier-claims', 'orphan-pods', 'replace-volumes'],
     reason: 'The StatefulSet must be recreated, and does not replace these pods by itself.',
     when: (change) => movesVolumes(change) && !change.before.claimTemplate,
   },

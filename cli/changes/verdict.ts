@@ -1,15 +1,21 @@
 // What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
 
-import { filterKind, type KubeObject, objectTitle, type Pair, pairObjects } from '../kube';
+import {
+  changesPodTemplate,
+  filterKind,
+  type KubeObject,
+  objectTitle,
+  type Pair,
+  pairObjects,
+} from '../kube';
 import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
 import { replacesPods } from '../topology';
 import { counted } from '../units';
 import { listLosses } from './losses';
 import { type Plan, restartsAll, splitByGroup, updatesClients } from './plan';
-import { needsNewVolumes } from './predicates';
+import { needsNewVolumes, requiresAllReplicas } from './predicates';
 import { startsEmpty, stopsAll } from './table';
-import { changesPodTemplate } from './workloads';
 
 /** The advice for each kind of finding, worst first. */
 const ADVICE = {
@@ -124,8 +130,7 @@ function describeDowntime(plan: Plan, handovers: number): string {
   const ownCost = plan.rows.find((row) => row.describeCost)?.describeCost?.(plan.change);
   if (ownCost !== undefined) return ownCost;
   const isScaled = before.members !== after.members;
-  const requiresAllReplicas = after.minReplicas === after.members - 1;
-  return describePauses(handovers, isScaled || requiresAllReplicas);
+  return describePauses(handovers, isScaled || requiresAllReplicas(plan.change));
 }
 
 export function describePauses(count: number, isLong = false): string {

@@ -12,21 +12,9 @@ import {
 } from '../kube';
 import { withoutDuplicates } from '../lists';
 import type { Manifests } from '../manifests';
-import { isSameKey, listReleases, type RenderedRelease } from '../release';
+import { isSameKey, listReleases, parseAddresses, type RenderedRelease } from '../release';
 import { type Change, selectTopology } from '../topology';
-import { differences } from './differences';
 import { movedPasswords } from './predicates';
-
-export type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
-
-/** Whether a new pod template restarts an object's pods. Those of a Job run to their end. */
-export const isWorkload = (object: KubeObject): object is Workload =>
-  ['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind);
-
-export const changesPodTemplate = ({ before, after }: Pair) =>
-  isWorkload(before) &&
-  isWorkload(after) &&
-  differences(before.spec.template, after.spec.template).length > 0;
 
 /** The `prefix` of each `connect()` that leads a container to this release, such as `CACHE_`. */
 export function listPrefixes(
@@ -36,9 +24,10 @@ export function listPrefixes(
 ): string[] {
   const services = filterKind(objects, 'Service').map(({ metadata }) => metadata.name);
   return env.flatMap(({ name, value = '' }) => {
-    const [host] = value.split(':');
-    const [service, hostNamespace = workload.metadata.namespace ?? namespace] = host.split('.');
-    if (!services.includes(service) || hostNamespace !== namespace) return [];
+    const isOfRelease = parseAddresses(value, workload.metadata.namespace ?? namespace).some(
+      (address) => services.includes(address.service) && address.namespace === namespace,
+    );
+    if (!isOfRelease) return [];
     return selectTopology(descriptor).addressVariable.exec(name)?.[1] ?? [];
   });
 }

@@ -1,7 +1,7 @@
 import { filenameOption, formatExamples, type Parent, type Runner } from '../command';
 import { CommandError, exitCodeFor } from '../errors';
 import { readManifests } from '../manifests';
-import { diffCluster, diffFiles, formatDiff } from '../operations/diff';
+import { diffCluster, diffFiles, formatDiff, formatScript } from '../operations/diff';
 
 /** Shows what an apply would do. */
 export function addDiff(parent: Parent, run: Runner): void {
@@ -25,6 +25,10 @@ export function addDiff(parent: Parent, run: Runner): void {
       '--allow-new',
       'confirm a first install, which diff cannot tell apart from a renamed release',
     )
+    .option(
+      '--script',
+      'print the steps as a shell script that needs only kubectl, and exit with 0 if there is one',
+    )
     .addOption(filenameOption())
     .addHelpText(
       'after',
@@ -32,10 +36,11 @@ export function addDiff(parent: Parent, run: Runner): void {
         'Compare with the cluster': 'diff release.yaml -n shop',
         'Compare the output of a cdk8s app with the cluster': 'diff dist',
         'Compare two files, as in a pull request': 'diff old.k8s.yaml redis.k8s.yaml',
+        'Write the steps as a script, for CI to run': 'diff dist --script > steps.sh',
       }),
     )
     .action(
-      run(async ({ kubectl, terminal }, given, { allowNew, filename = [] }) => {
+      run(async ({ kubectl, terminal }, given, { allowNew, script, filename = [] }) => {
         const files = [...given, ...filename];
         if (files.length < 1 || files.length > 2)
           throw new CommandError('diff needs one or two files or directories');
@@ -51,6 +56,7 @@ export function addDiff(parent: Parent, run: Runner): void {
           const comparison = oldInput
             ? diffFiles(oldInput, newInput)
             : await diffCluster(kubectl, newInput, allowNew === true);
+          if (script) return { output: formatScript(comparison, newInput) };
           return {
             output: formatDiff(comparison, newInput),
             code: exitCodeFor(comparison.findings),

@@ -2,6 +2,7 @@ import { type ChildProcess, type ChildProcessByStdio, spawn, spawnSync } from 'n
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { Semaphore } from 'es-toolkit/promise';
 import { onExit } from '../interruption';
 import { isPlainName, printable } from '../untrusted-text';
 import { ignoreFailure, KubectlError, toKubectlError, toTimeoutError } from './kubectl-error';
@@ -33,6 +34,12 @@ export interface ExecOptions extends RunOptions {
 }
 
 const DEFAULT_TIMEOUT_SECONDS = 60;
+
+/**
+ * Bounds the queries that run at once. Each takes up to a second of CPU, so on a small machine,
+ * dozens would all time out together. Other commands can wait for each other, and are not bounded.
+ */
+const QUERIES = { verbs: ['get', 'auth', 'api-resources'], slots: new Semaphore(6) };
 
 /**
  * The defaults of kubectl that our commands rely on, and that a user's kuberc can change. For
@@ -169,8 +176,14 @@ export class Kubectl {
 
   /** Runs kubectl, and returns its standard output. */
   public async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
-    const { signal, seconds = DEFAULT_TIMEOUT_SECONDS } = options;
     await this.logIn?.();
+    if (!QUERIES.verbs.includes(args[0])) return this.spawn(args, options);
+    await QUERIES.slots.acquire();
+    return this.spawn(args, options).finally(() => QUERIES.slots.release());
+  }
+
+  private async spawn(args: readonly string[], options: RunOptions): Promise<string> {
+    const { signal, seconds = DEFAULT_TIMEOUT_SECONDS } = options;
     const stdin = options.prompts ? 'inherit' : 'pipe';
     const child = spawn('kubectl', this.withFlags(args), { stdio: [stdin] }) as KubectlProcess;
     const finishStreams = connectStreams(child, options);

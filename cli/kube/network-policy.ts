@@ -55,7 +55,8 @@ const DNS_PORT = 53;
 export const findDnsBlockers = (client: Endpoint): NetworkPolicy[] =>
   findBlockers(client, 'Egress', (_, ports) => includesPort(ports, 'UDP', DNS_PORT, 'dns'));
 
-function includesPort(
+/** Whether the ports of a rule include one with this number or name. No ports mean all. */
+export function includesPort(
   ports: readonly NetworkPolicyPort[],
   wantedProtocol: string,
   number: number,

@@ -1,6 +1,8 @@
 // How far the rollout of a workload has come, by its status and by its pods.
 
-import type { Deployment, Pod, StatefulSet } from './objects';
+import { isDeepStrictEqual } from 'node:util';
+import type { Pair } from './manifest';
+import type { Deployment, KubeObject, Pod, StatefulSet } from './objects';
 import { podRevision } from './pods';
 
 /** Whether the controller has seen a workload's latest spec. Until then, its status is outdated. */
@@ -33,3 +35,25 @@ export function isUpdating(set: StatefulSet | undefined, pods: readonly Pod[]): 
 export function countsOutdatedPods({ status }: Deployment | StatefulSet): boolean {
   return status?.replicas !== status?.updatedReplicas;
 }
+
+export type Workload = Extract<KubeObject, { kind: 'StatefulSet' | 'Deployment' }>;
+
+/** Whether a new pod template restarts an object's pods. Those of a Job run to their end. */
+export const hasRollout = (object: KubeObject): object is Workload =>
+  ['Deployment', 'StatefulSet', 'DaemonSet'].includes(object.kind);
+
+/** Without the nulls that the API server returns for unset fields. */
+function podTemplate({ spec }: Workload): unknown {
+  const omitNull = (_key: string, value: unknown) => value ?? undefined;
+  return JSON.parse(JSON.stringify(spec.template, omitNull));
+}
+
+/** Whether an apply replaces the pods of an object. */
+export const changesPodTemplate = ({ before, after }: Pair): boolean =>
+  hasRollout(before) &&
+  hasRollout(after) &&
+  !isDeepStrictEqual(podTemplate(before), podTemplate(after));
+
+/** Before Kubernetes 1.37, a rollout begins with the last member, even if another one is down. */
+export const stopsSecondMember = (down: string | undefined, members: readonly string[]): boolean =>
+  down !== members.at(-1);

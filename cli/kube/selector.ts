@@ -1,5 +1,5 @@
 import type { k8s } from '../../lib';
-import type { StatefulSet } from './objects';
+import type { KubeObject, StatefulSet } from './objects';
 
 type Labels = Record<string, string>;
 
@@ -39,4 +39,16 @@ export function sharedSelectorLabels(sets: readonly StatefulSet[]): Labels {
     selectors.every((selector) => selector[key] === value),
   );
   return Object.fromEntries(shared);
+}
+
+/** Labels as kubectl takes them for a selector: `app=web,tier=front`. */
+export const formatSelector = (labels: Labels): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',');
+
+/** Selects a workload's pods. It ignores `matchExpressions`, so it may select more. */
+export function podSelector(workload: KubeObject): string {
+  const { spec } = workload as { spec?: { selector?: k8s.LabelSelector } };
+  return formatSelector(spec?.selector?.matchLabels ?? {});
 }

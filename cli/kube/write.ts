@@ -90,9 +90,10 @@ function chooseCommand(
 ): readonly string[] {
   if (existing === undefined) return APPLY;
   if (replaced.includes(existing)) return REPLACE;
-  if (!hasReleaseLabel(existing) || existing.kind === 'Job') return APPLY;
+  if (existing.kind === 'Job') return APPLY;
 
   const installer = findServerSideInstaller(existing);
+  if (!hasReleaseLabel(existing) && installer === undefined) return APPLY;
   // A plain apply relies on the last-applied annotation. A server-side apply keeps that up to date
   // only if its field manager is `kubectl`.
   const isAnnotationCurrent = installer === undefined || installer === 'kubectl';
@@ -103,12 +104,16 @@ function chooseCommand(
 
 /**
  * The tool that installed an object with a server-side apply, such as `argocd-controller`. It is
- * the field manager that owns the release's label.
+ * the field manager that owns the release's label, or the containers of the user's workload.
  */
-function findServerSideInstaller({ metadata }: KubeObject): string | undefined {
-  const entry = metadata.managedFields?.find(({ operation, fieldsV1 }) => {
+function findServerSideInstaller(object: KubeObject): string | undefined {
+  const entry = object.metadata.managedFields?.find(({ operation, fieldsV1 }) => {
     const labels = (fieldsV1 as Fields | undefined)?.['f:metadata']?.['f:labels'];
-    return operation === 'Apply' && labels?.[`f:${RELEASE_LABEL}`] !== undefined;
+    const ownsContainers = JSON.stringify(fieldsV1 ?? {}).includes('"f:image"');
+    const isOwner = hasReleaseLabel(object)
+      ? labels?.[`f:${RELEASE_LABEL}`] !== undefined
+      : ownsContainers;
+    return operation === 'Apply' && isOwner;
   });
   return entry?.manager;
 }

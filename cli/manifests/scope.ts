@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { needsServerSideApply, RELEASE_LABEL } from '../../lib/internal';
-import { cliCommand, kubectlLine } from '../command-lines';
+import { cliCommand, commandLine, kubectlLine, targetFlags } from '../command-lines';
 import { type KubeObject, releaseName, SERVER_SIDE } from '../kube';
 import type { RenderedRelease } from '../release';
 import { isDirectory, type Manifests, selectPath } from './files';
@@ -27,20 +27,24 @@ const hasOnly = (input: Manifests, releases: readonly RenderedRelease[]) =>
  * its file with a release of the same name, because kubectl can select by label, but not by namespace.
  *
  * @param plainReleases those for which a plain apply is enough, and which can therefore share one
+ * @param separate the user's objects that have a step of their own
  */
 export function findScope(
   input: Manifests,
   release: RenderedRelease,
   plainReleases: readonly RenderedRelease[],
+  separate: readonly KubeObject[],
 ): Scope | undefined {
-  if (hasOnly(input, [release])) return input;
+  const isWhole = (part: Manifests, releases: readonly RenderedRelease[]) =>
+    hasOnly(part, releases) && !part.others.some((object) => separate.includes(object));
+  if (isWhole(input, [release])) return input;
   const path = findPath(input, release);
   // In a command, a file name must not look like a flag.
   const part = selectPath(input, path.startsWith('-') && path !== '-' ? `./${path}` : path);
   const appliedTogether = plainReleases.includes(release)
     ? plainReleases.filter(({ namespace }) => namespace === release.namespace)
     : [release];
-  if (hasOnly(part, appliedTogether)) return part;
+  if (isWhole(part, appliedTogether)) return part;
   const manifests = part.manifests.filter((object) => releaseName(object) === release.name);
   if (!manifests.every((object) => release.owns(object))) return undefined;
   return { ...part, manifests, others: [], selector: `${RELEASE_LABEL}=${release.name}` };
@@ -57,24 +61,39 @@ function findPath({ path, files }: Manifests, release: RenderedRelease): string 
 export const spansNamespaces = (objects: readonly KubeObject[]) =>
   new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? [])).size > 1;
 
+interface ApplyOptions {
+  readonly flags?: readonly string[];
+  /** A script chooses between a client-side and a server-side apply, as the objects were applied. */
+  readonly isScript?: boolean;
+}
+
 export function formatKubectlApply(
   { path, isReleaseFile, manifests, others, selector }: Scope,
   releaseNamespace: string | undefined,
-  flags: readonly string[] = [],
+  { flags = [], isScript = false }: ApplyOptions = {},
 ): string {
   // kubectl refuses --namespace if an object is in another one.
   const namespace = spansNamespaces([...manifests, ...others]) ? undefined : releaseNamespace;
-  const apply = ['apply', ...(manifests.some(needsServerSideApply) ? SERVER_SIDE : flags)];
-  const args = selector ? [...apply, '-l', selector] : apply;
-  if (isReleaseFile)
-    return `${cliCommand(undefined, 'synth', path)} | ${kubectlLine(namespace, ...args, '-f', '-')}`;
-  const recursive = isDirectory(path) ? ['-R'] : [];
-  return kubectlLine(namespace, ...args, ...recursive, '-f', path);
+  const mode = manifests.some(needsServerSideApply) ? SERVER_SIDE : flags;
+  const labels = selector ? ['-l', selector] : [];
+  if (isReleaseFile) {
+    const apply = kubectlLine(namespace, 'apply', ...mode, ...labels, '-f', '-');
+    return `${cliCommand(undefined, 'synth', path)} | ${apply}`;
+  }
+  const files = [...labels, ...(isDirectory(path) ? ['-R'] : []), '-f', path];
+  if (isScript && mode.length === 0)
+    return commandLine('apply_manifests', ...targetFlags(namespace), ...files);
+  return kubectlLine(namespace, 'apply', ...mode, ...files);
 }
 
 /** The command that applies the user's own objects in a path, and no release. */
-export const formatApplyOthers = (path: string, namespace: string | undefined) =>
+export const formatApplyOthers = (
+  path: string,
+  namespace: string | undefined,
+  options?: ApplyOptions,
+) =>
   formatKubectlApply(
     { path, isReleaseFile: false, manifests: [], others: [], selector: `!${RELEASE_LABEL}` },
     namespace,
+    options,
   );

@@ -69,7 +69,10 @@ export async function listSupportedKinds(kubectl: Kubectl) {
   return KINDS.filter((kind) => known.split('\n').includes(kind));
 }
 
-export const releaseSelector = (name: string) => `--selector=${RELEASE_LABEL}=${name}`;
+export function releaseSelector(...names: readonly string[]): string {
+  const condition = names.length === 1 ? `=${names}` : ` in (${names})`;
+  return `--selector=${RELEASE_LABEL}${condition}`;
+}
 
 /** The StatefulSets of all releases, even of those that a newer library has rendered. */
 export const findStatefulSets = async (kubectl: Kubectl, ...flags: string[]) =>

@@ -1,3 +1,4 @@
+export * from './addresses';
 export * from './availability';
 export * from './backups';
 export { readLogTail, readWarning } from './causes';

@@ -47,7 +47,7 @@ import { jobResult, jobStatus, listNewestFirst } from './jobs';
 import { findLimitWarnings } from './limits';
 import { MemberProbe, type ProbeSections, probeCommand } from './probe';
 import { findMissingForRestart } from './references';
-import { mayHaveDataOnEmptyDir } from './rendered-release';
+import { hasOwnPassword, mayHaveDataOnEmptyDir } from './rendered-release';
 import type { BackupResult, JobStatus, MemberStatus, Observed, Usage } from './status';
 
 /** The fields of INFO that are 1 while a server is busy with its data, and may be unready. */
@@ -239,9 +239,7 @@ function rotationWarnings(
   probes: readonly MemberProbe[],
 ): string[] {
   const users = new Set(probes.flatMap((probe) => probe.section('rotating').match(/\S+/g) ?? []));
-  // `members` is an internal user with the passwords of `default`, so it would repeat that warning.
-  users.delete('members');
-  return [...users].map((user) => {
+  return [...users].filter(hasOwnPassword).map((user) => {
     const args = [nameOr('USER', user), '--release', name, '--finish'];
     const command = cliCommand(namespace, 'rotate-password', ...args);
     const page = guide('rotate-passwords/rotate-a-synced-secret');

@@ -1,6 +1,6 @@
 // Turns what was observed about a release into the problems that `status` lists.
 
-import { HIGH_RESIDENT_SHARE } from '../../lib/internal';
+import { HIGH_RESIDENT_SHARE, NEARLY_FULL_PERCENT } from '../../lib/internal';
 import { cliCommand, helmLine, kubectlLine, nameOr } from '../command-lines';
 import type { PlacementConflict } from '../kube';
 import { counted } from '../units';
@@ -441,13 +441,13 @@ function findStaleAof({ name, isAofTurnedOff }: MemberStatus, namespace: string)
 function findCapacityProblems(member: MemberStatus): Problem[] {
   const { name } = member;
   const problems: Problem[] = [];
-  if (exceeds(member.volume, 0.85)) {
+  if (exceeds(member.volume, NEARLY_FULL_PERCENT / 100)) {
     problems.push({
       what: `the volume of ${name} is nearly full`,
       page: 'alerts/RedisVolumeNearFull',
     });
   }
-  if (!member.evicts && !member.error && exceeds(member.memory, 0.95)) {
+  if (!member.evicts && !member.error && exceeds(member.memory, NEARLY_FULL_PERCENT / 100)) {
     const level = exceeds(member.memory, 1) ? 'full' : 'nearly full';
     problems.push({
       what: `the memory of ${name} is ${level}`,

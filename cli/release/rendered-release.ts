@@ -13,6 +13,7 @@ import {
   type ObjectUse,
   type Pod,
   type PodSpec,
+  parseQuantity,
   podNames,
   podRevision,
   qualify,
@@ -21,6 +22,7 @@ import {
   secretUses,
 } from '../kube';
 import { withoutDuplicates } from '../lists';
+import { printable } from '../untrusted-text';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** A key of a Secret. Without `key`, the whole Secret. */
@@ -28,6 +30,9 @@ export interface SecretKey {
   readonly secret: string;
   readonly key?: string;
 }
+
+export const formatKey = ({ secret, key }: SecretKey): string =>
+  printable(key === undefined ? `the Secret ${secret}` : `the key ${key} of the Secret ${secret}`);
 
 export const isSameKey = (a: SecretKey, b: SecretKey) => a.secret === b.secret && a.key === b.key;
 
@@ -83,6 +88,9 @@ export function listPasswords(pod: PodSpec): Map<string, SecretKey> {
   }
   return passwords;
 }
+
+/** False for the internal user `members`, which is another name for `default`. */
+export const hasOwnPassword = (user: string): boolean => user !== 'members';
 
 /** In Base64, as a Secret holds it. */
 export const randomPassword = () => btoa(randomBytes(24).toString('hex'));
@@ -293,6 +301,9 @@ const withoutOrdinal = ({ metadata }: KubeObject) => metadata.name.replace(/-\d+
 /** The storage that a PVC or a PVC template requests. */
 export const requestedSize = (claim?: Partial<Pick<Claim, 'spec'>>) =>
   claim?.spec?.resources?.requests?.storage;
+
+export const requestedBytes = (claim?: Partial<Pick<Claim, 'spec'>>): number =>
+  parseQuantity(requestedSize(claim));
 
 export const toEngine = (family: string, version: string) =>
   Engine.fromImage({

@@ -2,9 +2,10 @@
 // table is in changes/table.ts, and each topology adds rows in its own changes.ts.
 
 import { isDeepStrictEqual } from 'node:util';
-import { filterKind, subtractObjects } from '../kube';
+import { changesPodTemplate, filterKind, subtractObjects } from '../kube';
 import { RenderedRelease, type SecretKey } from '../release';
-import type { Action, Change } from './topology';
+import type { Action } from './step-types';
+import type { Change } from './topology';
 
 /** The permission to run commands in pods, as arguments for `kubectl auth can-i`. */
 export const EXEC_PERMISSION = 'create pods --subresource=exec';
@@ -15,7 +16,12 @@ export const execAction = (pod: string, command: readonly string[]) =>
   kubectlAction('exec', pod, '-c', 'redis', '--', ...command);
 
 /** The steps of a change after which old and new pods cannot work together. */
-export const FULL_RESTART_STEPS = ['create-secrets', 'restart-all', 'update-clients'] as const;
+export const FULL_RESTART_STEPS = [
+  'create-keys',
+  'create-secrets',
+  'restart-all',
+  'update-clients',
+] as const;
 
 // Groups of props that several rows list. Braces expand as in a shell: `a.{b,c}` is two props.
 export const CONTAINER_PROPS =
@@ -81,13 +87,8 @@ export function describeLogins(
   return shared ? [['Password', describePlace(shared)], ...users] : users;
 }
 
-/** The members' pod template, without the nulls that the API server returns for unset fields. */
-function podTemplate({ statefulSet }: RenderedRelease): unknown {
-  const omitNull = (_key: string, value: unknown) => value ?? undefined;
-  return JSON.parse(JSON.stringify(statefulSet.spec.template, omitNull));
-}
-
-export const replacesPods = (change: Change) => differs(change, podTemplate);
+export const replacesPods = ({ before, after }: Change): boolean =>
+  changesPodTemplate({ before: before.statefulSet, after: after.statefulSet });
 
 export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 'none';
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;

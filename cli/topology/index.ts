@@ -47,4 +47,5 @@ export function readStatus(release: InstalledRelease): Promise<ReleaseStatus> {
 }
 export type * from './backup-types';
 export type * from './master-types';
+export type * from './step-types';
 export type * from './summary-types';

@@ -20,6 +20,7 @@ import type {
   SwitchoverRequest,
   SwitchoverResult,
 } from './master-types';
+import type { Action, GroupState, StepType } from './step-types';
 import type { Summary } from './summary-types';
 
 /**
@@ -128,10 +129,10 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly conversion: string;
   /** Reads the facts about the running release that only its `changeRows` need. */
   readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
-  /** What the release still has to do once its pods are ready, such as moving slots. */
-  readPending?(kubectl: Kubectl, release: string): Promise<Pending | undefined>;
+  /** Waits for what the release still has to do once its pods are ready, such as moving slots. */
+  awaitData?(release: RenderedRelease): Extract<Action, { kind: 'wait' }>;
   /** The steps that its `changeRows` need, in execution order. They run before shared steps. */
-  readonly changeSteps: { readonly [id: string]: StepType };
+  readonly changeSteps: { readonly [id: string]: StepType<Change> };
   /**
    * One flag for each protection of the endpoints that the topology adds, such as whether a port
    * requires a password. `diff` compares the flags before and after a change by position.
@@ -157,14 +158,12 @@ export interface LiveState {
   readonly removesData?: boolean;
   /** An estimate of `usedMemory` in the fullest group, after the data has moved to fewer groups. */
   readonly memoryAfterMove?: number;
-}
-
-/** What a release still has to do by itself. */
-export interface Pending {
-  /** A description for the user, which changes whenever there is progress. */
-  readonly text: string;
-  /** Whether a person must act first. */
-  readonly isBlocked?: boolean;
+  /** By the name of a StatefulSet. */
+  readonly groups?: ReadonlyMap<string, GroupState>;
+  /** Whether the manifests overwrite objects of another owner. */
+  readonly takesOver?: boolean;
+  /** Whether `before` only stands in for a release that does not exist yet. */
+  readonly isInstall?: boolean;
 }
 
 /** A release before and after an apply. Rows and steps see it once for each group that stays. */
@@ -212,37 +211,3 @@ export type Row<StepId extends string = string> = {
   /** What to do instead of a change that is impossible. */
   readonly alternative?: string;
 };
-
-/** One operation on a release. `diff` prints it as a command, and `apply` performs it. */
-export type Action =
-  | { readonly kind: 'kubectl'; readonly args: readonly string[] }
-  | { readonly kind: 'apply'; readonly serverSide?: boolean }
-  /** kubectl commands, of which each may run only if the one before it has succeeded. */
-  | { readonly kind: 'sequence'; readonly commands: readonly (readonly string[])[] }
-  | { readonly kind: 'backup' }
-  | { readonly kind: 'switchover'; readonly to: string }
-  /**
-   * Waits until `readPending` finds nothing. `args` is a similar kubectl command, such as `rollout
-   * status`, for users who perform the steps by hand.
-   */
-  | {
-      readonly kind: 'wait';
-      readonly args: readonly string[];
-      readPending(kubectl: Kubectl): Promise<Pending | undefined>;
-    }
-  /** The key must exist, with the value of `sameAs` if that is given. */
-  | { readonly kind: 'secret'; readonly key: SecretKey; readonly sameAs?: SecretKey };
-
-/** A step that rows can ask for. */
-export interface StepType {
-  readonly text: string;
-  /** Absent for a manual step. A step with nothing to do for a change is left out. */
-  readonly actions?: (change: Change) => Action[];
-  readonly isNeeded?: (change: Change) => boolean;
-  /** Shown while `apply` performs it. */
-  readonly title?: string;
-  /** The required permissions, as arguments for `kubectl auth can-i`. */
-  readonly needs?: readonly string[];
-  /** Whether this step makes the release take over from the source of its migration. */
-  readonly endsMigration?: boolean;
-}

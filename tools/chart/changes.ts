@@ -1,13 +1,20 @@
-// The table of changes for `helm upgrade`: the same rows and steps, with commands for a release
-// that Helm owns. templates/_upgrade.tpl finds the rows that apply, and fills in the values.
+// The table of changes for `helm upgrade`: the same rows and steps, with placeholders for the
+// release. templates/_upgrade.tpl finds the rows that apply, and fills in the values.
 
-import { listRows, listSteps } from '../../cli/changes';
+import {
+  formatCommands,
+  listFunctionLines,
+  listRows,
+  listSteps,
+  STEPS,
+  type StepId,
+  type Subject,
+} from '../../cli/changes';
+import type { Action, Change, StepType } from '../../cli/topology';
 import { sentinel } from '../../cli/topology/sentinel';
 import { withPaths } from '../docs/links';
 
 const KUBECTL = 'kubectl -n {{namespace}}';
-
-type ByStep<T> = Partial<Record<string, T>>;
 
 /** The rows that `helm upgrade` does not look for, and why. */
 const UNCHECKED = {
@@ -20,60 +27,63 @@ const UNCHECKED = {
 };
 const unchecked = Object.values(UNCHECKED).flatMap((ids) => ids.split(' '));
 
-function forEachMember(command: string): string {
-  const wait = `${KUBECTL} wait statefulset/{{name}} --for='jsonpath={.status.readyReplicas}={{members}}' --timeout=15m`;
-  return `for pod in {{pods}}; do ${wait} && ${command} || break; done`;
+/** A placeholder is `@name@` here, which needs no quotes in a shell, and `{{name}}` in the chart. */
+const SUBJECT: Subject = {
+  name: '@name@',
+  group: '@name@',
+  members: '@members@',
+  selector: 'cdk8s-redis-ha/release=@name@,app.kubernetes.io/component=database',
+  pods: ['@pods@'],
+  oldPods: ['@old-pods@'],
+  removedPods: ['@removed-pods@'],
+  stopOptions: ['@stop-options@'],
+  minReplicas: '@min-replicas@',
+  memorySettings: ['@memory-settings@'],
+  volumeSize: '@size@',
+  toExpand: ['@pods@'],
+  toReplace: [{ pod: '@pods@', isOnEmptyDir: false }],
+  podsWithClaims: ['@pods@'],
+  earlierClaims: ['data-@name@-0 and so on'],
+  unusedClaims: ['data-@unused-pods@'],
+  claimEdits: [],
+  passwords: [],
+  otherKeys: [],
+  jobs: [],
+  services: [],
+  takesOver: false,
+};
+
+const PLACE = { name: '@name@', namespace: '@namespace@', formatApply: () => [] };
+
+/** A kubectl action names one pod, so a placeholder for several needs a loop. */
+function formatAction(action: Action): string[] {
+  return formatCommands({ actions: [action] }, PLACE).map((line) => {
+    const pods = /@[a-z-]*pods@/.exec(line)?.[0];
+    if (action.kind !== 'kubectl' || pods === undefined) return line;
+    return `for pod in ${pods}; do ${line.replace(pods, () => '$pod')}; done`;
+  });
 }
 
-/** How a step is done without the command line's `apply`. */
-const COMMANDS: ByStep<string[]> = {
-  'upgrade-backup': [
-    `job=$(${KUBECTL} create job {{name}}-backup-$(date +%s) --from=cronjob/{{name}}-backup -o name)`,
-    `${KUBECTL} wait $job --for=condition=complete --timeout=1h`,
-  ],
-  'evict-keys': [
-    `for pod in {{old-pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET {{memory-settings}}; done`,
-  ],
-  'lower-min-replicas': [
-    `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- sh /etc/redis/cli.sh CONFIG SET min-replicas-to-write {{min-replicas}}; done`,
-  ],
-  'scale-down': [
-    `${KUBECTL} scale statefulset {{name}} --replicas={{members}}`,
-    `${KUBECTL} delete pod {{removed-pods}} --ignore-not-found`,
-  ],
-  'expand-volumes': [
-    `for pod in {{pods}}; do ${KUBECTL} patch pvc data-$pod --patch='{"spec":{"resources":{"requests":{"storage":"{{size}}"}}}}'; done`,
-  ],
-  'label-volumes': ['{{label-volumes}}'],
-  'orphan-pods': [`${KUBECTL} delete statefulset {{name}} --cascade=orphan`],
-  'restart-all': [
-    `${KUBECTL} delete pods -l cdk8s-redis-ha/release={{name}},app.kubernetes.io/component=database{{stop-options}}`,
-  ],
-  'restart-in-order': [forEachMember(`${KUBECTL} delete pod $pod`)],
-  'replace-volumes': [
-    forEachMember(`${KUBECTL} delete pvc data-$pod --wait=false && ${KUBECTL} delete pod $pod`),
-  ],
-  'delete-claims': [`for pod in {{pods}}; do ${KUBECTL} delete pvc data-$pod; done`],
-  wait: [`${KUBECTL} rollout status statefulset/{{name}} --timeout=15m`],
-  'delete-snapshots': [
-    `for pod in {{pods}}; do ${KUBECTL} exec $pod -c redis -- rm -f /data/dump.rdb; done`,
-  ],
-};
-
-/** The same in words, for a step that is not a list of commands. */
-const INSTRUCTIONS: ByStep<string> = {
-  switchover: `Delete the master's pod until \`${KUBECTL} exec {{name}}-0 -- sh /etc/redis/cli.sh ROLE\` says master, or run \`cdk8s-redis-ha switchover {{name}} -n {{namespace}} --to {{name}}-0\`.`,
-};
-
-/** The steps that Helm does in another way. */
-const TEXTS: ByStep<string> = {
+/** What only Helm can word, or does in another way. */
+const TEXTS: Partial<Record<StepId, string>> = {
   apply: 'Run this `helm upgrade` again, without --wait or --atomic, and add: --set {{confirm}}',
-  'create-secrets': 'If you have named your own Secrets, create the keys that the new pods need.',
+  'create-keys': 'If you have named your own Secrets, create the keys that the new pods need.',
+  'create-secrets': 'Copy the current passwords to their new keys.',
   'check-memory':
     'Check that `used_memory` in `INFO memory` is at least 10% below the new `maxmemory`. If it ' +
     'was higher before, rewrite the data files: docs/how-to/operate.md#rewrite-the-data-files.',
-  'delete-members': 'Delete the PVCs of the removed members, unless you need them.',
+  'label-volumes': `${STEPS['label-volumes'].text}\n     {{label-volumes}}`,
 };
+
+function formatStep(id: StepId): string {
+  const { text, verb, actions }: StepType<Change, Subject> = STEPS[id];
+  const commands = verb
+    ? formatCommands({ verb, actions: [] }, PLACE)
+    : (actions?.(SUBJECT) ?? []).flatMap(formatAction);
+  const sentences = TEXTS[id] ?? (typeof text === 'string' ? text : text(SUBJECT));
+  const lines = [withPaths(sentences), ...listFunctionLines(commands), ...commands];
+  return lines.join('\n     ').replaceAll(/@([a-z-]+)@/g, '{{$1}}');
+}
 
 /** Only Helm has this step, because the command line refuses to discard the data of one server. */
 const DELETE_VOLUME = {
@@ -92,6 +102,10 @@ function withoutConflicts(steps: readonly string[] | undefined): readonly string
   return steps?.includes('scale-down') ? [...steps, 'orphan-pods'] : steps;
 }
 
+/** The chart generates new passwords itself. */
+const withoutNewPasswords = (steps: readonly string[] | undefined) =>
+  steps?.filter((id) => id !== 'create-secrets' || !steps.includes('create-keys'));
+
 export function describeChanges() {
   const rows = listRows(sentinel)
     .filter(({ id }) => !unchecked.includes(id))
@@ -100,11 +114,13 @@ export function describeChanges() {
       ({ steps, alternative, deletesData }) =>
         steps !== undefined || alternative !== undefined || deletesData,
     );
-  const steps = listSteps(sentinel).map(([id, { text }]) => {
-    const sentences = [TEXTS[id] ?? text, INSTRUCTIONS[id]].filter(Boolean).join(' ');
-    const commands = COMMANDS[id] ?? [];
-    return { id, text: withPaths([sentences, ...commands].join('\n     ')) };
-  });
+  const used = ['apply', 'wait', ...rows.flatMap((row) => row.steps ?? [])];
+  const steps = listSteps(sentinel)
+    .filter(({ id }) => used.includes(id))
+    .map(({ id, type }) => ({
+      id,
+      text: id in STEPS ? formatStep(id as StepId) : withPaths(String(type.text)),
+    }));
   const afterApply = steps.findIndex(({ id }) => id === 'apply') + 1;
   steps.splice(afterApply, 0, DELETE_VOLUME);
   const entries = rows.map(({ id, title, reason, steps: ids, alternative, concernsOldData }) => [
@@ -112,7 +128,7 @@ export function describeChanges() {
     {
       title,
       why: reason,
-      steps: withoutConflicts(ids),
+      steps: withoutConflicts(withoutNewPasswords(ids)),
       instead: alternative && withPaths(alternative),
       concernsOldData,
     },

@@ -19,7 +19,9 @@ import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
 import {
   cliOptions,
+  DEFAULT_PASSWORD_KEY,
   defaultEngine,
+  INTERNAL_PASSWORD_KEY,
   latestVersion,
   type MemberEncryption,
   POD_SPEC_FIELDS,
@@ -211,6 +213,7 @@ export const describeFacts = () => ({
   newerLine: NEWER,
   latestVersions: { redis: latestVersion('redis'), valkey: latestVersion('valkey') },
   quirks: QUIRKS,
+  passwordKeys: { shared: DEFAULT_PASSWORD_KEY, internal: INTERNAL_PASSWORD_KEY },
   probeOptions: byClientAuthentication((encryption) => probeOptions(defaultEngine(), encryption)),
   adoptTimeoutSeconds: ADOPT_TIMEOUT_SECONDS,
   privateRanges: PRIVATE_RANGES,

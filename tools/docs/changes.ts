@@ -2,8 +2,8 @@
 // verdict and its reason. It leaves steps and alternatives to the output of `diff` and of the chart.
 
 import { slug } from 'github-slugger';
-import { listRows, listSteps, rowVerdict } from '../../cli/changes';
-import { FULL_RESTART_STEPS, type Row } from '../../cli/topology';
+import { listRows, rowVerdict, STEPS } from '../../cli/changes';
+import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
 import { linkPaths, withPaths } from './links';
@@ -76,10 +76,9 @@ const CLUSTER_TABLE = [
 ];
 
 function renderRestartSteps(): string {
-  const ids: string[] = [...FULL_RESTART_STEPS, 'apply', 'wait'];
-  return listSteps(sentinel)
-    .filter(([id]) => ids.includes(id))
-    .map(([, { text }], index) => `${index + 1}. ${text}`)
+  const steps = [STEPS.apply, STEPS['restart-all'], STEPS['update-clients'], STEPS.wait];
+  return ['Create the Secret keys that the new pods need.', ...steps.map(({ text }) => text)]
+    .map((text, index) => `${index + 1}. ${text}`)
     .join('\n');
 }
 

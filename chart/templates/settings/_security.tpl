@@ -89,7 +89,7 @@ the exporter and the proxy, and `client` the one that applications use by defaul
 {{- if ne $mode "none" }}
   {{- $isAcl := eq $mode "users" }}
   {{- $secret := $given.secret | default .settings.name }}
-  {{- $key := coalesce $given.key $given.internalKey (ternary "internal-password" "redis-password" $isAcl) }}
+  {{- $key := coalesce $given.key $given.internalKey (ternary .facts.passwordKeys.internal .facts.passwordKeys.shared $isAcl) }}
   {{- $own := dict "name" "default" "secret" $secret "key" $key }}
   {{- $internal := $auth.discovery | empty | ternary $own (merge (dict "name" "members") $own) }}
   {{- $passwords := list $own $internal | uniq }}

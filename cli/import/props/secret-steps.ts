@@ -1,7 +1,11 @@
 // A release reads its passwords from a Secret, and never creates one. These steps of the import
 // report tell the user what to put in that Secret.
 
-import { DEFAULT_PASSWORD_KEY, userPasswordKey } from '../../../lib/internal';
+import {
+  DEFAULT_PASSWORD_KEY,
+  INTERNAL_PASSWORD_KEY,
+  userPasswordKey,
+} from '../../../lib/internal';
 import { kubectlLine, nameOr, quoteForShell } from '../../command-lines';
 import type { Chart } from '../charts';
 import type { Conversion } from '../conversion';
@@ -99,7 +103,7 @@ function kubectlFor(conversion: Conversion): string {
 export function addAclSecretStep(conversion: Conversion): void {
   const existingSecret = conversion.get('auth.acl.secret');
   const keys: string[] = [];
-  if (existingSecret === undefined) keys.push("internal-password (the default user's)");
+  if (existingSecret === undefined) keys.push(`${INTERNAL_PASSWORD_KEY} (the default user's)`);
   for (const user of treesIn(conversion.get('auth.acl.users'))) {
     if (user.secret === undefined) keys.push(quoteForShell(userPasswordKey(String(user.name))));
   }

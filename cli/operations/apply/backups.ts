@@ -1,8 +1,7 @@
-// The backups of an apply: one before an upgrade of the engine, and one that tests new settings.
+// The backup with which an apply tests new settings.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Step } from '../../changes';
-import { cliCommand, guide } from '../../command-lines';
+import { cliCommand } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { type CronJob, filterKind, type Job, type KubeObject, objectNames } from '../../kube';
 import { findRelease, jobStatus, listNewestFirst } from '../../release';
@@ -72,24 +71,4 @@ async function testBackup({ kubectl, release }: Context, progress: Progress): Pr
         `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
     );
   }
-}
-
-/** The backup Job itself spares the last backup of the old engine: see `prune` in upload.sh. */
-export function upgradeBackupTask(
-  { kubectl, release }: Context,
-  { text, title, needs }: Step,
-): Task {
-  let backupId = '';
-  return {
-    text,
-    title,
-    needs,
-    run: async (progress) => {
-      const { backup } = await takeBackup(await findRelease(kubectl, release.name), progress);
-      backupId = backup.id;
-    },
-    describeResult: () =>
-      `The way back to the old engine is the backup ${backupId}: ` +
-      guide('operate/roll-back-an-upgrade'),
-  };
 }

@@ -1,6 +1,6 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
-import { type Plan, restartsAll, stopsAll } from '../../changes';
+import { isDefaultClass, type Plan, restartsAll, stopsAll } from '../../changes';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
   findByName,
@@ -13,6 +13,7 @@ import {
   objectNames,
   type Pod,
   podRevision,
+  stopsSecondMember,
 } from '../../kube';
 import { type Problem, type ReleaseStatus, releaseSelector, waitForPreflight } from '../../release';
 import { type Change, replacesPods } from '../../topology';
@@ -20,39 +21,42 @@ import { hasMaster, readCurrentStatus } from './members';
 import { checkNodes } from './nodes';
 import type { Group } from './observation';
 import type { Context, Task } from './task';
-import type { VolumeTasks } from './volumes';
 
 /** Checks that the new members can start, and that the old ones can be stopped. */
 export async function checkGroups(
   context: Context,
   groups: readonly Group[],
   plan: Plan | undefined,
-  volumes: VolumeTasks,
 ): Promise<void> {
-  const replacesVolumes = volumes.replace.length > 0;
+  const volumes = groups.flatMap(({ state }) => state.toReplace);
   if (!context.force) {
-    await checkCapacity(context, groups, replacesVolumes);
+    await checkCapacity(context, groups, volumes.length > 0);
     const stopsMembers = groups.some(
-      (group) => group.set && (group.replacesPods || replacesVolumes),
+      ({ set, state }) => set && (state.replacesPods || volumes.length > 0),
     );
-    if (plan && stopsMembers && !volumes.repairsMember && !isRecreatingSafely(groups))
+    const repairsMember = volumes.some(({ isStuck }) => isStuck);
+    if (plan && stopsMembers && !repairsMember && !mayLackPods(groups))
       await checkMembers(context, plan);
   }
   if (plan === undefined) return;
   for (const group of groups) {
     if (group.change === undefined) continue;
     if (!context.force) await checkDataSurvives(group, group.change);
-    if (group.set === undefined) await checkOrphans(group, plan);
+    if (group.set === undefined) await checkOrphans(group, group.change);
   }
 }
 
 /**
- * An interrupted apply can leave a group's pods without their StatefulSet. The status then misses
- * that group and reports a fault, so only the pods can show that no member is down.
+ * Whether pods or their StatefulSet are missing because of a change to the volumes, while all pods
+ * that exist are ready. The status then reports a fault, which only going on or going back repairs:
+ * the controller creates no pod after one on an emptyDir, nor one whose PVC a quota forbids.
  */
-function isRecreatingSafely(groups: readonly Group[]): boolean {
-  const hasOrphans = groups.some(({ set, pods }) => set === undefined && pods.length > 0);
-  return hasOrphans && groups.every(({ pods }) => pods.every(isReady));
+function mayLackPods(groups: readonly Group[]): boolean {
+  const isInterrupted = ({ set, pods, state }: Group) =>
+    set === undefined
+      ? pods.length > 0
+      : pods.length < set.spec.replicas && (state.isMove || state.mustRecreate);
+  return groups.some(isInterrupted) && groups.every(({ pods }) => pods.every(isReady));
 }
 
 /** Checks that the cluster can provide the pods and the volumes that do not exist yet. */
@@ -64,7 +68,7 @@ async function checkCapacity(
   const { members } = context.release;
   // Two pods for three members can mean that a member is added, or that one is restarting.
   // `replacesPods` tells them apart: it is true for an install and for a new number of members.
-  const addsPods = groups.some(({ pods, replacesPods }) => pods.length < members && replacesPods);
+  const addsPods = groups.some(({ pods, state }) => pods.length < members && state.replacesPods);
   const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
   if (addsPods) await checkNodes(context);
   if (addsVolumes) await checkStorageClass(context);
@@ -75,10 +79,8 @@ async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
   // An empty name asks for a PersistentVolume that has no class.
   if (release.claimTemplate === undefined || wanted === '') return;
   const classes = await kubectl.list('storageclasses').catch(ignoreFailure('forbidden'));
-  const isWanted = ({ metadata }: KubeObject) =>
-    wanted === undefined
-      ? metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
-      : metadata.name === wanted;
+  const isWanted = (each: KubeObject) =>
+    wanted === undefined ? isDefaultClass(each) : each.metadata.name === wanted;
   if (classes === undefined || classes.some(isWanted)) return;
   const names = objectNames(classes);
   const fix =
@@ -160,9 +162,8 @@ function mayRepairMember(
   // If no ready pod runs the same revision, that revision is likely what this change fixes.
   const hasFailedRevision =
     pod !== undefined && !readyPods.map(podRevision).includes(podRevision(pod));
-  // A StatefulSet replaces its last pod first, so no second member goes down.
-  const isReplacedFirst = name === members.at(-1)?.name;
-  return hasFailedRevision || isReplacedFirst;
+  const names = members.map((member) => member.name);
+  return hasFailedRevision || !stopsSecondMember(name, names);
 }
 
 /**
@@ -170,8 +171,8 @@ function mayRepairMember(
  * StatefulSet, so an interrupted apply can leave that state. Members cannot be removed without the
  * StatefulSet, so any that the change removes must be gone already.
  */
-async function checkOrphans({ context, pods }: Group, { steps }: Plan): Promise<void> {
-  if (!steps.some(({ id }) => id === 'scale-down')) return;
+async function checkOrphans({ context, pods }: Group, { before, after }: Change): Promise<void> {
+  if (after.members >= before.members) return;
   const { name, memberNames } = context.release;
   const isScaled = pods.every(({ metadata }) => memberNames.includes(metadata.name));
   if (isScaled && (await hasMaster(context))) return;

@@ -1,13 +1,15 @@
-// Finds the user's workloads whose connection settings change.
+// Finds the user's workloads whose connection settings change, and updates them.
 
 import {
-  changesConnection,
+  type Client,
   dryRunOthers,
   filterUnapplied,
+  findReconnected,
   isConnected,
   isEgressPolicyOf,
   readInstalled,
 } from '../../changes';
+import { CommandError } from '../../errors';
 import {
   configMapUses,
   findPodSpec,
@@ -17,25 +19,18 @@ import {
   type KubeObject,
   mountedClaims,
   objectReference,
-  type Pair,
   pairObjects,
+  podSelector,
+  qualifiedTitle,
+  rewordFailure,
   usedSecrets,
+  writeManifests,
 } from '../../kube';
 import type { Manifests } from '../../manifests';
 import { findManagingTool, listReleases, type RenderedRelease } from '../../release';
+import { waitFor } from '../../wait';
 import { isNeededBy } from './skipped';
-
-/** A workload on the cluster that does not run with the connection settings of the file. */
-export interface Client {
-  readonly workload: Pair;
-  /**
-   * The manifests to apply: the workload, after its new or changed dependencies. Empty if it has
-   * been applied, and only its rollout is unfinished.
-   */
-  readonly objects: readonly KubeObject[];
-  /** The releases that this concerns, in the order of the file. */
-  readonly releases: readonly RenderedRelease[];
-}
+import type { Context } from './task';
 
 /** Leaves out a workload that another tool manages, or that the user may not read or change. */
 export async function findClients(
@@ -48,27 +43,55 @@ export async function findClients(
   const workloads = (await dryRunOthers(kubectl, manifests).catch(ignoreFailure())) ?? [];
   if (workloads.length === 0) return [];
   const installed = listReleases(await readInstalled(kubectl, input.manifests));
-  const changes = releases.map((after) => ({
-    before: installed.find(({ title }) => title === after.title) ?? after,
-    after,
-  }));
+  const reconnected = findReconnected(workloads, installed, releases);
   const clients: Client[] = [];
   for (const workload of workloads) {
-    const changed = changes.filter((change) => changesConnection(workload, change));
-    if (changed.length === 0 && hasOldPods(workload.before)) {
+    const client = reconnected.find((candidate) => candidate.workload === workload);
+    if (client === undefined && hasOldPods(workload.before)) {
       const connected = releases.filter((release) => isConnected(workload.after, release));
       clients.push({ workload, objects: [], releases: connected });
-    } else if (changed.length > 0 && (await mayUpdate(kubectl, workload.before))) {
+    } else if (client && (await mayUpdate(kubectl, workload.before))) {
       const [{ before: manifest }] = pairObjects(manifests, [workload.after]);
       // The Secret of a release changes only by a rotation.
       const dependencies = input.others
         .filter((object) => isDependency(object, manifest))
         .filter((object) => !releases.some((release) => hasSecretOf(release, object)));
       const objects = [...(await filterUnapplied(kubectl, dependencies)), manifest];
-      clients.push({ workload, objects, releases: changed.map(({ after }) => after) });
+      clients.push({ ...client, objects });
     }
   }
   return clients;
+}
+
+/** Also removes the variables that the file no longer has, however the objects were applied. */
+export async function applyOwnObjects(
+  kubectl: Kubectl,
+  objects: readonly KubeObject[],
+): Promise<void> {
+  const anywhere = kubectl.in(undefined);
+  const live = await anywhere.send(objects, 'get', '--ignore-not-found', '--show-managed-fields');
+  await writeManifests(anywhere, live, objects);
+}
+
+/** @param consequence what it means for the workload that its rollout does not finish */
+export async function waitForOldPods(
+  { kubectl, timeoutSeconds }: Context,
+  workload: KubeObject,
+  consequence: string,
+): Promise<void> {
+  const explain = (reason: string) =>
+    `${qualifiedTitle(workload)} ${consequence}, because it has not finished its rollout ` +
+    `(${reason}); fix that, and run this command again`;
+  const home = kubectl.in(workload.metadata.namespace);
+  await home
+    .run(['rollout', 'status', objectReference(workload)], { seconds: timeoutSeconds })
+    .catch(rewordFailure(explain));
+  // For kubectl, a rollout is done while its old pods still finish their work.
+  const areGone = await waitFor(timeoutSeconds, async () => {
+    const pods = await home.list('pods', `--selector=${podSelector(workload)}`);
+    return !pods.some(({ metadata }) => metadata.deletionTimestamp);
+  });
+  if (!areGone) throw new CommandError(explain('an old pod is still stopping'));
 }
 
 const hasSecretOf = (release: RenderedRelease, object: KubeObject): boolean =>

@@ -13,9 +13,9 @@ const MIN_REPLICAS = 'min-replicas-to-write';
  * and applies the old file, no pod restarts, and the 0 would let an isolated master accept writes.
  */
 export async function minReplicasTasks(group: Group): Promise<Task[]> {
-  const { context, replacesPods } = group;
+  const { context, state } = group;
   const { minReplicas, replicas } = context.release;
-  if (replacesPods || minReplicas === 0 || replicas === 0) return [];
+  if (state.replacesPods || minReplicas === 0 || replicas === 0) return [];
   const loweredPods = await listLoweredPods(group);
   if (loweredPods.length === 0) return [];
   return [

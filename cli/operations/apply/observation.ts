@@ -3,7 +3,6 @@
 import { needsServerSideApply } from '../../../lib/internal';
 import {
   type Changes,
-  changesPodTemplate,
   compare,
   compareWithRunning,
   dryRun,
@@ -25,11 +24,11 @@ import {
   type StatefulSet,
 } from '../../kube';
 import { findManagingTool } from '../../release';
-import type { Change } from '../../topology';
+import type { Change, GroupState } from '../../topology';
+import { inspectRollout } from './rollout-state';
 import type { Context } from './task';
 
 export interface Observation {
-  readonly manifests: readonly KubeObject[];
   /** The objects on the cluster that belong to the release, or that its manifests replace. */
   readonly before: readonly KubeObject[];
   /** The manifests after a server-side dry run, which adds the API server's defaults. */
@@ -48,21 +47,19 @@ export interface Group {
   readonly context: Context;
   /** The StatefulSet on the cluster. */
   readonly set?: StatefulSet;
-  /** The StatefulSet after the apply. */
-  readonly newSet: StatefulSet;
   /** Undefined if the group is new. */
   readonly change?: Change;
   readonly pods: readonly Pod[];
   /** The existing PVCs of the members that remain after the apply. */
   readonly claims: readonly Claim[];
-  readonly replacesPods: boolean;
+  readonly state: GroupState;
 }
 
 /**
  * @param running the release's Deployments, pods and PVCs
  * @throws CommandError if another tool manages the release
  */
-export async function observe(
+export async function observeRelease(
   context: Context,
   manifests: readonly KubeObject[],
   running: readonly KubeObject[],
@@ -87,41 +84,42 @@ export async function observe(
   }));
   const changes = await compareWithRunning(kubectl, installed, before, after);
   const plan = changes.plans.at(0);
-  const groups = installed.map((group) => observeGroup(context, group, plan, after));
-  return { manifests, before, after, running, changes, plan, groups };
+  const groups = installed.map((group) => observeGroup(context, group, changes));
+  return { before, after, running, changes, plan, groups };
 }
 
 function observeGroup(
   context: Context,
   { release, set, objects }: GroupOnCluster,
-  plan: Plan | undefined,
-  after: readonly KubeObject[],
+  { plans, live }: Changes,
 ): Group {
-  const [newSet] = filterKind(after, 'StatefulSet').filter(
-    ({ metadata }) => metadata.name === release.group,
-  );
-  const groupChanges = plan ? splitByGroup(plan.change) : [];
+  const groupChanges = plans.flatMap((plan) => splitByGroup(plan.change));
   return {
     context: { ...context, release },
     set,
-    newSet,
     change: groupChanges.find((change) => change.after.group === release.group),
     pods: release.filterPods(objects),
     claims: release.filterClaims(objects).filter((claim) => release.usesClaim(claim)),
-    // Without a StatefulSet, nothing shows which template the pods have, so assume an outdated one.
-    replacesPods: !set || changesPodTemplate({ before: set, after: newSet }),
+    state: live?.get(release.title)?.groups?.get(release.group) as GroupState,
   };
 }
 
 /** Whether the apply replaces the pods of a group that is already installed. */
 export const replacesExistingPods = ({ groups }: Observation) =>
-  groups.some((group) => group.change !== undefined && group.replacesPods);
+  groups.some(({ change, state }) => change !== undefined && state.replacesPods);
 
-export const endsMigration = ({ plan }: Observation) =>
-  plan?.steps.some((step) => step.endsMigration) ?? false;
+/** Whether the manifests are applied and rolled out. */
+export function isUpToDate(
+  { release }: Context,
+  { before, after, running, groups }: Observation,
+): boolean {
+  if (groups.some(({ set }) => set === undefined)) return false;
+  const rollout = inspectRollout(release, [...filterKind(before, 'StatefulSet'), ...running]);
+  return rollout.isDone && isApplied(before, after);
+}
 
 /** Whether applying the manifests again would change nothing. */
-export function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
+function isApplied(before: readonly KubeObject[], after: readonly KubeObject[]): boolean {
   const { effects, added, takenOver } = compare(before, after);
   if (effects.length > 0 || added.length > 0 || takenOver.length > 0) return false;
   // Taking over another owner's objects needs a server-side apply, and then a client-side one. Only

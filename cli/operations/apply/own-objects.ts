@@ -3,7 +3,7 @@
 // workloads whose connection changes (clients.ts).
 
 import { memoize } from 'es-toolkit/function';
-import { isConnected, listGeneratedKeys } from '../../changes';
+import { type Client, isConnected, listGeneratedKeys } from '../../changes';
 import {
   filterKind,
   findPodSpec,
@@ -16,7 +16,6 @@ import {
   subtractObjects,
 } from '../../kube';
 import { findMissingForChange, type RenderedRelease } from '../../release';
-import type { Client } from './clients';
 import { isNeededBy } from './skipped';
 import type { Context, Task } from './task';
 

@@ -1,33 +1,41 @@
-// Works out the tasks of an apply and their order. Nothing here changes the cluster.
+// Works out the tasks of an apply: the plan that `diff` prints (changes/schedule.ts), after its
+// checks and what only a first apply does. Nothing here changes the cluster.
 
-import { type Changes, checkCrds, findKeptServiceSettings, listDeletions } from '../../changes';
+import { difference } from 'es-toolkit/array';
+import {
+  type Changes,
+  checkCrds,
+  endsMigration,
+  findKeptServiceSettings,
+  hasStep,
+  listInstallSteps,
+  listLeftovers,
+  type Step,
+  scheduleSteps,
+} from '../../changes';
 import { guide } from '../../command-lines';
 import {
   type Claim,
-  filterDeclared,
   filterKind,
   hasReleaseLabel,
   type KubeObject,
   objectReference,
-  subtractObjects,
 } from '../../kube';
-import { releaseSelector, waitUntilAvailable } from '../../release';
-import { removedGroups, selectTopology } from '../../topology';
+import { releaseSelector } from '../../release';
+import { selectTopology } from '../../topology';
 import { backupTasks } from './backups';
 import { checkGroups, checkPermissions } from './checks';
-import { clientTasks } from './client-tasks';
 import { existingClaimTasks, firstClaimTasks } from './existing-claims';
-import { leftoverTasks } from './leftovers';
 import { minReplicasTasks } from './min-replicas';
-import { endsMigration, type Observation, observe, replacesExistingPods } from './observation';
+import { isUpToDate, type Observation, observeRelease, replacesExistingPods } from './observation';
 import { type OwnObjects, ownObjectTasks } from './own-objects';
+import { toTasks } from './perform';
 import { namespaceTasks, referenceTasks } from './references';
-import { watchPending } from './rollout';
-import { secretTasks } from './secrets';
+import { checkPasswords } from './secrets';
+import { sourcePolicyTasks } from './source-policy';
 import { sourceServiceTasks } from './source-services';
 import { type Context, prerequisite, type Task } from './task';
-import { canReplaceInOnePass, isUpToDate, snapshotTasks, updateTasks } from './update';
-import { type VolumeTasks, volumeTasks } from './volumes';
+import { checkVolumes } from './volumes';
 
 export interface ApplyPlan {
   /** For an install, `changes.plans` is empty. */
@@ -40,8 +48,8 @@ export interface ApplyPlan {
   readonly lockedOut?: readonly KubeObject[];
   /** The existing PVCs whose data an install starts with. */
   readonly reusedClaims: readonly Claim[];
-  /** The names of the PVCs that no member uses after this apply. */
-  readonly keptClaims: readonly string[];
+  /** The steps that are up to the user once the tasks are done. */
+  readonly afterward: readonly Step[];
 }
 
 /**
@@ -72,10 +80,10 @@ export async function planApply(
     checkCrds(kubectl, manifests),
   ]);
   const hasNamespace = !declaresNamespace && createNamespace.length === 0;
-  const observation = await observe(context, manifests, running, hasNamespace);
+  const observation = await observeRelease(context, manifests, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
   if (plan?.verdict === 'impossible')
-    return { changes, tasks: [], reusedClaims: [], keptClaims: [] };
+    return { changes, tasks: [], reusedClaims: [], afterward: [] };
 
   const isInstall = plan === undefined;
   const checkExistingClaims = isInstall
@@ -83,70 +91,51 @@ export async function planApply(
     : await firstClaimTasks(context, plan);
   const limitSourceServices = await sourceServiceTasks(context);
   const pods = groups.flatMap((group) => group.pods);
-  const [createSecrets, createBackupClaims, volumes, restoreMinReplicas] = await Promise.all([
-    secretTasks(context, plan?.steps ?? [], pods, provided),
+  const [ownSteps, createBackupClaims, restoreMinReplicas] = await Promise.all([
+    checkPasswords(context, plan?.steps ?? listInstallSteps(release, changes), pods, provided),
     referenceTasks(context, changes, prerequisites),
-    volumeTasks(groups),
     Promise.all(groups.map(minReplicasTasks)),
+    ...groups.map(checkVolumes),
   ]);
-  await checkGroups(context, groups, plan, volumes);
-  // After the checks, which may have waited for a member to become ready.
-  if (replacesExistingPods(observation)) await waitUntilAvailable(kubectl, release.name);
+  await checkGroups(context, groups, plan);
 
-  const needsUpdate = !isUpToDate(context, observation);
-  // `updateTasks` includes the expansion of the volumes, which may also be all that is left to do.
-  const reconnect = clientTasks(context, clients, needsUpdate ? plan : undefined);
-  const update = needsUpdate
-    ? updateTasks(context, observation, volumes, reconnect.during)
-    : volumes.expand;
-  const waitForData = await waitForDataTasks(context, needsUpdate);
-  // If pods and volumes are replaced in one pass, `updateTasks` includes the replacement too.
-  const replaceVolumes = canReplaceInOnePass(context, observation, volumes) ? [] : volumes.replace;
+  const needsUpdate = !isUpToDate(context, observation) || (await isMovingData(context));
   const managed = before.filter(hasReleaseLabel);
+  const { steps, lockedOut } = scheduleSteps({
+    release,
+    steps: ownSteps.filter(({ isRoutine }) => needsUpdate || !isRoutine),
+    plan: needsUpdate ? plan : undefined,
+    clients,
+    leftovers: listLeftovers(release, managed),
+  });
+  const takesOverSource = plan !== undefined && endsMigration(plan.change);
+  const afterward = steps.filter(({ phase }) => phase === 'afterward');
+  const isMove = groups.some(({ state }) => state.isMove);
   const tasks = [
     ...checkExistingClaims,
-    ...takeoverTasks(observation),
-    ...(plan && needsUpdate ? listDeletions(plan) : []).map(acceptLossTask),
+    // A migration is meant to end by replacing the objects of its source, whose data it has copied.
+    ...(takesOverSource ? [] : takeoverTasks(changes)),
     ...findKeptServiceSettings(before, manifests).map(prerequisite),
     ...createNamespace,
     ...ownObjectTasks(context, prerequisites),
-    ...createSecrets,
     ...createBackupClaims,
     ...limitSourceServices,
-    ...reconnect.before,
-    ...update,
-    // Later tasks delete volumes and StatefulSets, such as those of a removed shard. Its keys must
-    // have moved to the other shards by then.
-    ...waitForData,
-    ...reconnect.after,
-    ...snapshotTasks(context, observation),
+    ...(takesOverSource ? sourcePolicyTasks(context, before) : []),
+    ...toTasks(context, difference(steps, afterward), manifests, isMove),
     ...restoreMinReplicas.flat(),
-    ...replaceVolumes,
-    ...leftoverTasks(context, subtractObjects(filterDeclared(managed), after), managed),
     ...backupTasks(context, [...managed, ...running], after),
     ...ownObjectTasks(context, workloads),
   ];
   if (hasNamespace) await checkPermissions(context, tasks);
 
-  const claims = groups.flatMap((group) => group.claims);
-  return {
-    changes,
-    tasks,
-    handovers: countHandovers(context, observation, volumes),
-    lockedOut: reconnect.lockedOut,
-    reusedClaims: isInstall ? claims : [],
-    keptClaims: findKeptClaims(observation, claims),
-  };
+  const reusedClaims = isInstall ? groups.flatMap((group) => group.claims) : [];
+  const handovers = countHandovers(context, observation);
+  return { changes, tasks, handovers, lockedOut, reusedClaims, afterward };
 }
 
-const acceptLossTask = (loss: string): Task =>
-  prerequisite(`Check that you accept this loss: ${loss}.`);
-
 /** Asks the user to check the objects of another owner that the manifests replace. */
-function takeoverTasks(observation: Observation): Task[] {
-  const { takenOver } = observation.changes;
-  // A migration is meant to end by replacing the objects of its source, whose data it has copied.
-  if (takenOver.length === 0 || endsMigration(observation)) return [];
+function takeoverTasks({ takenOver }: Changes): Task[] {
+  if (takenOver.length === 0) return [];
   const references = takenOver.map(objectReference).join(', ');
   return [
     prerequisite(
@@ -157,55 +146,22 @@ function takeoverTasks(observation: Observation): Task[] {
   ];
 }
 
-/** Once its pods are ready, a release may still move data, such as slots between shards. */
-async function waitForDataTasks(context: Context, needsUpdate: boolean): Promise<Task[]> {
-  const { kubectl, release } = context;
-  const topology = selectTopology(release.descriptor);
-  if (topology.readPending === undefined || release.replicas === 0) return [];
-  const readPending = async () => topology.readPending?.(kubectl, release.name);
-  const mustWait = needsUpdate || (await readPending()) !== undefined;
-  if (!mustWait) return [];
-  return [
-    {
-      text: 'Wait until the data is in place.',
-      title: 'Waiting for the data',
-      isRoutine: true,
-      run: (progress) => watchPending(context, readPending, progress),
-    },
-  ];
+async function isMovingData({ kubectl, release }: Context): Promise<boolean> {
+  if (release.replicas === 0) return false;
+  const action = selectTopology(release.descriptor).awaitData?.(release);
+  return (await action?.readPending(kubectl)) !== undefined;
 }
 
 /**
  * How often the master may change if volumes are replaced. Replacing them changes it once. If the
  * pods also need a rollout of their own, that adds one for each member: 4 in all, with 3 members.
  */
-function countHandovers(
-  context: Context,
-  observation: Observation,
-  volumes: VolumeTasks,
-): number | undefined {
-  if (volumes.replace.length === 0) return undefined;
-  const hasSeparateRollout =
-    replacesExistingPods(observation) && !canReplaceInOnePass(context, observation, volumes);
-  if (hasSeparateRollout) return context.release.members + 1;
+function countHandovers({ release }: Context, observation: Observation): number | undefined {
+  const { plan } = observation;
+  if (plan === undefined) return undefined;
+  if (hasStep(plan, 'enlarge-volumes'))
+    return replacesExistingPods(observation) ? release.members + 1 : 1;
+  if (!hasStep(plan, 'replace-volumes')) return undefined;
   // Pods on an emptyDir are replaced in their order, so the master may have to move twice.
-  return observation.plan?.change.before.claimTemplate ? 1 : 2;
-}
-
-/** The names of the PVCs that no member uses after a change. */
-function findKeptClaims({ plan, running }: Observation, stillUsed: readonly Claim[]): string[] {
-  if (plan === undefined) return [];
-  const removedNames = removedGroups(plan.change).map(({ group }) => group);
-  return plan.change.before.groups.flatMap((oldGroup) => {
-    if (oldGroup.claimTemplate && !plan.change.after.claimTemplate)
-      return oldGroup.filterClaims(running).map(({ metadata }) => metadata.name);
-    const policy = oldGroup.statefulSet.spec.persistentVolumeClaimRetentionPolicy;
-    const isRemoved = removedNames.includes(oldGroup.group);
-    const retention = isRemoved ? policy?.whenDeleted : policy?.whenScaled;
-    if (retention === 'Delete') return [];
-    return oldGroup
-      .filterClaims(running)
-      .filter((claim) => oldGroup.usesClaim(claim) && !stillUsed.includes(claim))
-      .map(({ metadata }) => metadata.name);
-  });
+  return plan.change.before.claimTemplate ? 1 : 2;
 }

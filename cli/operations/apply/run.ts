@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   describeCost,
+  formatCommands,
   formatEffects,
   formatLosses,
   formatNotes,
@@ -14,7 +15,7 @@ import {
   section,
   updatesClients,
 } from '../../changes';
-import { cliCommand, guide, kubectlLine } from '../../command-lines';
+import { cliCommand, guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { deletesItsClaims, objectNames } from '../../kube';
 import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
@@ -85,7 +86,7 @@ export async function applyRelease(
       return { name, namespace, result: 'dry run', steps, problems: [], remaining: [] };
   }
 
-  await runTasks(plan.tasks, session, adviseWayBack(release, isInstall));
+  await runTasks(plan, session, adviseWayBack(release, isInstall));
   const { problems, warnings } = await terminal.step(`Checking ${name}`, async () => {
     await waitUntilAvailable(context.kubectl, name);
     return readFinalFindings(context, { hasChanged: hasWork });
@@ -129,19 +130,18 @@ function describeState(hasChanged: boolean, problems: readonly Problem[]): strin
 }
 
 function listRemaining(
-  { title, namespace }: RenderedRelease,
-  { changes, keptClaims }: ApplyPlan,
+  { name, title, namespace }: RenderedRelease,
+  { changes, afterward }: ApplyPlan,
 ): string[] {
   const remaining: string[] = [];
   if (changes.plans.some(updatesClients))
     remaining.push(
       `Roll out the new connection settings to any client of ${title} that lacks them: ${guide('connect-an-app')}`,
     );
-  if (keptClaims.length > 0)
-    remaining.push(
-      'Delete the PVCs that no member uses now, unless you need them: ' +
-        `\`${kubectlLine(namespace, 'delete', 'pvc', ...keptClaims)}\``,
-    );
+  for (const step of afterward) {
+    const commands = formatCommands(step, { name, namespace, formatApply: () => [] });
+    remaining.push(`${step.text.replace(/\.$/, ':')} \`${commands.join('; ')}\``);
+  }
   return remaining;
 }
 
@@ -196,18 +196,21 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
 
 /** @param wayBack suggested if the apply gets stuck */
 async function runTasks(
-  tasks: readonly Task[],
+  { tasks, handovers }: ApplyPlan,
   { terminal }: Session,
   wayBack: string,
 ): Promise<void> {
+  const isMove = handovers !== undefined;
   try {
     for (const task of tasks) {
-      if (task.run) await terminal.step(task.title ?? task.text, task.run);
-      else terminal.info(describeTask(task));
-      if (task.describeResult) terminal.info(task.describeResult());
+      if (!task.run) terminal.info(describeTask(task));
+      const result = task.run && (await terminal.step(task.title ?? task.text, task.run));
+      if (task.describeResult) terminal.info(task.describeResult(result));
     }
   } catch (error) {
-    if (!(error instanceof StuckError)) throw error;
+    // An unfinished move leaves a release that does not heal by itself.
+    const needsAdvice = error instanceof StuckError || (isMove && error instanceof CommandError);
+    if (!needsAdvice) throw error;
     throw new CommandError(
       `${error.message}\nOnce the cause is fixed, you can run this command again.\n${wayBack}`,
     );

@@ -1,7 +1,7 @@
 // Checks the members' passwords, and creates those that are missing.
 
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
-import { formatKey, listGeneratedKeys, type Step } from '../../changes';
+import { listGeneratedKeys, type Step, withMissingKeys } from '../../changes';
 import { guide, kubectlLine } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
@@ -15,6 +15,8 @@ import {
 } from '../../kube';
 import {
   asStored,
+  formatKey,
+  hasOwnPassword,
   isSameKey,
   listPasswords,
   printPasswordArguments,
@@ -22,39 +24,37 @@ import {
   randomPassword,
   type SecretKey,
 } from '../../release';
+import type { PasswordAction } from '../../topology';
 import { listSyncedSecrets } from './own-objects';
-import type { Context, Task } from './task';
+import type { Context } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
 type Secrets = ReadonlyMap<string, Secret | undefined>;
 
-/** A password that the new manifests read from another Secret or key than the running pods do. */
-interface PasswordCopy {
-  readonly from: SecretKey;
-  readonly to: SecretKey;
-}
-
 /**
- * The tasks that create missing passwords. Existing keys are never changed.
+ * Checks the passwords, and returns the steps with only those that are missing.
  *
  * @param provided the user's objects that this apply creates first, in the release's namespace
  * @throws CommandError if a password that running pods use is gone, or two users have the same one
  */
-export async function secretTasks(
+export async function checkPasswords(
   context: Context,
   steps: readonly Step[],
   pods: readonly Pod[],
   provided: readonly KubeObject[],
-): Promise<Task[]> {
+): Promise<Step[]> {
   const { kubectl, release } = context;
-  const copies = listCopies(steps);
-  const keys = [...release.passwords.values(), ...copies.flatMap(({ from, to }) => [to, from])];
+  const copies = steps
+    .flatMap(({ actions }) => actions)
+    .filter((action) => action.kind === 'password')
+    .filter(({ sameAs }) => sameAs);
+  const keys = [...release.passwords.values(), ...copies.flatMap(({ sameAs }) => sameAs ?? [])];
   const reading = readSecrets(kubectl, keys, provided);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
   // a missing Secret surfaces during the rollout.
   const secrets =
     copies.length > 0 ? await reading : await reading.catch(ignoreFailure('forbidden'));
-  if (secrets === undefined) return [];
+  if (secrets === undefined) return withMissingKeys(steps, []);
 
   for (const copy of copies) checkCopy(copy, secrets);
   if (!context.force) checkPasswordsDiffer(release, secrets);
@@ -63,22 +63,10 @@ export async function secretTasks(
     (key) => storedValue(key, secrets) === undefined && !synced.includes(key.secret),
   );
   for (const key of missing) checkNotInUse(release, key, pods, secrets);
-
-  return secretNames(missing).map((name) => {
-    const newKeys = missing
-      .filter(({ secret }) => secret === name)
-      .map((key) => chooseValue(key, copies, secrets));
-    return writeSecretTask(context, name, newKeys, secrets);
-  });
-}
-
-function listCopies(steps: readonly Step[]): PasswordCopy[] {
-  const copies: PasswordCopy[] = [];
-  for (const action of steps.flatMap((step) => step.actions)) {
-    if (action.kind === 'secret' && action.sameAs)
-      copies.push({ from: action.sameAs, to: action.key });
-  }
-  return copies;
+  const needs = secretNames(missing).map((name) =>
+    secrets.get(name) ? `update secrets/${name}` : 'create secrets',
+  );
+  return withMissingKeys(steps, missing, needs);
 }
 
 const secretNames = (keys: readonly SecretKey[]) => [...new Set(keys.map(({ secret }) => secret))];
@@ -100,7 +88,7 @@ const storedValue = ({ secret, key = '' }: SecretKey, secrets: Secrets) =>
   secrets.get(secret)?.data?.[key];
 
 /** The old key must exist, and the new one must not hold another password. */
-function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
+function checkCopy({ key: to, sameAs: from = to }: PasswordAction, secrets: Secrets): void {
   const oldValue = storedValue(from, secrets);
   const newValue = storedValue(to, secrets);
   if (oldValue === undefined) throw new CommandError(`${formatKey(from)} does not exist`);
@@ -115,8 +103,7 @@ function checkCopy({ from, to }: PasswordCopy, secrets: Secrets): void {
 function checkPasswordsDiffer({ passwords }: RenderedRelease, secrets: Secrets): void {
   const owners = new Map<string, { user: string; key: SecretKey }>();
   for (const [user, mainKey] of passwords) {
-    // The internal user `members` is meant to use the password of `default`.
-    if (user === 'members') continue;
+    if (!hasOwnPassword(user)) continue;
     const secondKey = { ...mainKey, key: mainKey.key && secondPasswordKey(mainKey.key) };
     for (const key of [mainKey, secondKey]) {
       // The servers use only the first line of a key's value as the password.
@@ -174,49 +161,20 @@ function findUser(pod: Pod, key: SecretKey): string | undefined {
   return undefined;
 }
 
-/** A key to add to a Secret. */
-interface NewKey {
-  readonly name?: string;
-  /** In Base64. */
-  readonly value?: string;
-  /** Where the value comes from, for the plan. */
-  readonly origin: string;
-}
-
-function chooseValue(key: SecretKey, copies: readonly PasswordCopy[], secrets: Secrets): NewKey {
-  const from = copies.find(({ to }) => isSameKey(to, key))?.from;
-  if (!from) return { name: key.key, value: randomPassword(), origin: 'a random password' };
-  const origin = `a copy of ${formatKey(from)}`;
-  return { name: key.key, value: storedValue(from, secrets), origin };
-}
-
 /** Unlike `apply`, `create` and `replace` fail if someone has written the Secret meanwhile. */
-function writeSecretTask(
+export async function addPassword(
   { kubectl, release }: Context,
-  name: string,
-  newKeys: readonly NewKey[],
-  secrets: Secrets,
-): Task {
-  const data = Object.fromEntries(newKeys.map((key) => [key.name, key.value]));
-  const keyList = newKeys.map((key) => `${key.name} (${key.origin})`).join(', ');
-  const title = `Writing the Secret ${name}`;
+  { secret: name, key = '' }: SecretKey,
+  sameAs?: SecretKey,
+): Promise<void> {
+  const value = sameAs
+    ? storedValue(sameAs, await readSecrets(kubectl, [sameAs], []))
+    : randomPassword();
   const send = (verb: string, secret: object) =>
     kubectl.run([verb, '--filename=-'], { input: JSON.stringify(secret) });
-
-  const existing = secrets.get(name);
-  if (existing)
-    return {
-      text: `Add to the Secret ${name}: ${keyList}.`,
-      title,
-      needs: [`update secrets/${name}`],
-      run: () => send('replace', { ...existing, data: { ...data, ...existing.data } }),
-    };
+  const existing = await kubectl.get('secrets', name);
   // `uninstall --delete-data` deletes only Secrets with this label.
   const metadata = { name, labels: { [RELEASE_LABEL]: release.name } };
-  return {
-    text: `Create the Secret ${name}: ${keyList}.`,
-    title,
-    needs: ['create secrets'],
-    run: () => send('create', { apiVersion: 'v1', kind: 'Secret', metadata, data }),
-  };
+  if (existing) await send('replace', { ...existing, data: { [key]: value, ...existing.data } });
+  else await send('create', { apiVersion: 'v1', kind: 'Secret', metadata, data: { [key]: value } });
 }

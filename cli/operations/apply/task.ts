@@ -31,7 +31,7 @@ export interface Task {
   /** Absent for a manual step. */
   readonly run?: (progress: Progress) => Promise<unknown>;
   /** What the user must know once it has run, even if a later task fails. */
-  readonly describeResult?: () => string;
+  readonly describeResult?: (result: unknown) => string;
   /**
    * True for a task that needs no mention, such as "Apply the manifests." If a change has only such
    * tasks, its preview omits the list of steps.

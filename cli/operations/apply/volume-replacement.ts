@@ -1,21 +1,13 @@
 // Replaces the volumes of one member after another. Each copies the data from the master.
 
 import { CommandError } from '../../errors';
-import type { Claim } from '../../kube';
-import { claimName } from '../../release';
+import { findByName, isReady } from '../../kube';
+import { claimName, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
+import type { MemberVolume } from '../../topology';
 import { findMaster, makeMaster, readCurrentStatus, waitUntilHealthy } from './members';
 import { watchRollout } from './rollout';
 import type { Context } from './task';
-
-export interface MemberVolume {
-  readonly pod: string;
-  /** The PVC to delete. Undefined if there is none. */
-  readonly claim?: Claim;
-  readonly isOnEmptyDir: boolean;
-  /** Whether it cannot start, so that the release is not healthy until it is replaced. */
-  readonly isStuck?: boolean;
-}
 
 /** @param volumes in the order of the members */
 export async function replaceVolumes(
@@ -28,11 +20,40 @@ export async function replaceVolumes(
   for (const { pod } of stuck) await watchRollout(context, progress, pod);
   let remaining = volumes.filter(({ isStuck }) => !isStuck);
   while (remaining.length > 0) {
-    const master = findMaster(context, await waitUntilHealthy(context));
-    const next = chooseNextVolume(remaining, master);
-    await replaceVolume(context, next, master, progress);
+    const missing = await listMissingPods(context);
+    const next = await replaceNextVolume(context, remaining, missing, progress);
     remaining = remaining.filter((volume) => volume !== next);
   }
+}
+
+/** Empty unless a majority of the members is ready, and no other pod exists. */
+async function listMissingPods({ kubectl, release }: Context): Promise<string[]> {
+  const pods = release.filterPods(await kubectl.list('pods', releaseSelector(release.name)));
+  if (!pods.every(isReady) || pods.length <= release.members / 2) return [];
+  return release.memberNames.filter((name) => !findByName(pods, name));
+}
+
+async function replaceNextVolume(
+  context: Context,
+  volumes: readonly MemberVolume[],
+  missing: readonly string[],
+  progress: Progress,
+): Promise<MemberVolume> {
+  const { memberNames } = context.release;
+  const blocker = volumes.find(({ isOnEmptyDir }) => isOnEmptyDir);
+  const isBlocked = (pod: string) =>
+    blocker !== undefined && memberNames.indexOf(pod) > memberNames.indexOf(blocker.pod);
+  // Such a pod returns only after this step. If the blocker is the master, it hands over as it stops.
+  if (blocker && missing.length > 0 && missing.every(isBlocked)) {
+    await deleteVolume(context, blocker, progress);
+    await watchRollout(context, progress, blocker.pod);
+    return blocker;
+  }
+  for (const pod of missing) await watchRollout(context, progress, pod);
+  const master = findMaster(context, await waitUntilHealthy(context));
+  const next = chooseNextVolume(volumes, master);
+  await replaceVolume(context, next, master, progress);
+  return next;
 }
 
 /** The member may have started since the plan was made. */

@@ -6,6 +6,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { upperFirst } from 'es-toolkit/string';
 import {
   type Changes,
+  type Client,
+  canGoFirst,
   checkCrds,
   compare,
   compareWithRunning,
@@ -15,9 +17,14 @@ import {
   filterUnapplied,
   findAvailabilityRisks,
   findKeptServiceSettings,
+  findReconnected,
   type GroupOnCluster,
+  isConnected,
+  isEgressPolicyOf,
   listClients,
   listFindings,
+  listOfReleases,
+  losesConnection,
   type Plan,
   readInstalled,
   restartsAll,
@@ -53,7 +60,6 @@ import {
   listReleases,
   RenderedRelease,
   readBrokenUrls,
-  releaseSelector,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { findClientRisks, readClientRisks } from './client-risks';
@@ -61,6 +67,10 @@ import { findMissingObjectRisks } from './references';
 
 export interface Comparison {
   readonly changes: Changes;
+  /** The objects of the releases before the change. */
+  readonly installed: readonly KubeObject[];
+  /** The user's workloads whose connection settings change. */
+  readonly clients: readonly Client[];
   /** The user's workloads that could be compared. */
   readonly applications: readonly Pair[];
   /** The user's objects that are new or changed, or that could not be compared. */
@@ -97,7 +107,41 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const unapplied = after.others.filter(
     (object) => !isDeepStrictEqual(oldObjects.get(qualifiedTitle(object)), object),
   );
-  return { changes, applications, unapplied, updating: [], findings };
+  const installed = before.manifests;
+  const clients = findClients(applications, installed, after, unapplied, changes);
+  findings.push(...findOrderFindings(changes, clients));
+  return { changes, installed, clients, applications, unapplied, updating: [], findings };
+}
+
+/** Without the clients of a release whose change is refused. */
+function findClients(
+  applications: readonly Pair[],
+  installed: readonly KubeObject[],
+  input: Manifests,
+  unapplied: readonly KubeObject[],
+  { plans }: Changes,
+): Client[] {
+  const refused = plans.filter(({ verdict }) => verdict === 'impossible');
+  const workloads = applications.filter(
+    ({ after }) => !refused.some(({ change }) => isConnected(after, change.after)),
+  );
+  const releases = listReleases(input.manifests);
+  return findReconnected(workloads, listReleases(installed), releases).map((client) => {
+    const [{ before: manifest }] = pairObjects(input.applications, [client.workload.after]);
+    const policies = unapplied.filter((object) => isEgressPolicyOf(object, manifest));
+    return { ...client, objects: [...policies, manifest] };
+  });
+}
+
+/** One apply of a release together with a client is not enough if that would lock the client out. */
+function findOrderFindings(changes: Changes, clients: readonly Client[]): Finding[] {
+  const needsOrder = ({ change }: Plan) =>
+    clients.some(
+      ({ workload }) => !canGoFirst(workload, change) || losesConnection(workload, change),
+    );
+  return listPossiblePlans(changes)
+    .filter((plan) => plan.verdict === 'rolls' && needsOrder(plan))
+    .map((plan) => ({ kind: 'steps', plan }));
 }
 
 /** @param allowsNew whether the user has confirmed that a release that is not installed is new */
@@ -110,10 +154,10 @@ export async function diffCluster(
   await checkCrds(kubectl, manifests);
   const before = await readInstalled(kubectl, manifests);
   const after = await dryRun(kubectl, before, manifests).catch(explainMissingNamespace);
-  const unsettled = await readUnsettledGroups(kubectl, before, after);
-  const changes = await compareWithRunning(kubectl, unsettled, before, after);
+  const groups = await readGroups(kubectl, before, after);
+  const changes = await compareWithRunning(kubectl, groups, before, after);
 
-  const newReleases = unsettled.filter((group) => startsNewRelease(group, changes, after));
+  const newReleases = groups.filter((group) => startsNewRelease(group, changes, after));
   // The user may have rights only to the release.
   const applications =
     (await dryRunOthers(kubectl, input.applications).catch(ignoreFailure())) ?? [];
@@ -136,7 +180,10 @@ export async function diffCluster(
     findings.push(...(await findAvailabilityRisks(kubectl, plan, before)));
   }
   const unapplied = await filterUnapplied(kubectl, input.others);
-  return { changes, applications, unapplied, updating: listUpdating(unsettled), findings };
+  const clients = findClients(applications, before, input, unapplied, changes);
+  findings.push(...findOrderFindings(changes, clients));
+  const updating = listUpdating(groups);
+  return { changes, installed: before, clients, applications, unapplied, updating, findings };
 }
 
 function listUpdating(groups: readonly GroupOnCluster[]): string[] {
@@ -161,28 +208,31 @@ function startsNewRelease(
 }
 
 /**
- * Reads the pods and PVCs of each replica group whose StatefulSet is missing or rolling out. Such
- * a StatefulSet does not show what is running.
+ * Reads the pods and PVCs of each replica group, with one list for each namespace. A user who may
+ * not list them gets the plan of the manifests alone, unless a StatefulSet is missing or rolling
+ * out. Such a StatefulSet does not show what is running.
  */
-async function readUnsettledGroups(
+async function readGroups(
   kubectl: Kubectl,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Promise<GroupOnCluster[]> {
   const liveSets = filterKind(before, 'StatefulSet');
-  const groups = filterKind(after, 'StatefulSet').map(async (manifest) => {
-    const set = pairObjects(liveSets, [manifest]).at(0)?.before;
-    if (set && isRolledOut(set)) return undefined;
-    const release = new RenderedRelease(manifest, after);
-    const objects = await kubectl
-      .in(release.namespace)
-      .list(['pods', 'persistentvolumeclaims'], releaseSelector(release.name));
-    return { release, set, objects };
-  });
-  return (await Promise.all(groups)).filter((group) => group !== undefined);
+  const groups = filterKind(after, 'StatefulSet').map((manifest) => ({
+    release: new RenderedRelease(manifest, after),
+    set: pairObjects(liveSets, [manifest]).at(0)?.before,
+  }));
+  const reading = listOfReleases(kubectl, ['pods', 'persistentvolumeclaims'], after);
+  const areAtRest = groups.every(({ set }) => set && isRolledOut(set));
+  const objects = await (areAtRest ? reading.catch(ignoreFailure('forbidden')) : reading);
+  if (objects === undefined) return [];
+  return groups.map((group) => ({
+    ...group,
+    objects: objects.filter((object) => isSameRelease(object, group.release.statefulSet)),
+  }));
 }
 
-/** Judges by the status alone, so that a release at rest needs no list of its pods. */
+/** Judges by the status alone. */
 const isRolledOut = (set: StatefulSet) => !isUpdating(set, []) && !countsOutdatedPods(set);
 
 /** Running pods may have an outdated password or address, which a new pod would not share. */

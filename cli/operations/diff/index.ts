@@ -1,2 +1,3 @@
 export * from './compare';
+export * from './script';
 export * from './text';

@@ -1,19 +1,28 @@
-// Arranges the steps of all releases in an input, and finds the user's objects that they skip.
+// Arranges the steps of all releases in an input, and those for the user's own objects.
 
-import type { Changes, Plan } from '../../changes';
 import {
+  type Changes,
   isConnected,
-  isEgressPolicyOf,
-  joinSteps,
   listInstallSteps,
+  listLeftovers,
+  type Plan,
+  type Qualifier,
   type Step,
+  scheduleSteps,
+  unqualified,
 } from '../../changes';
-import { findPodSpec, hasReleaseLabel, isSameRelease, type KubeObject } from '../../kube';
-import type { Manifests } from '../../manifests';
-import { findScope, type Scope } from '../../manifests';
+import {
+  changesPodTemplate,
+  hasReleaseLabel,
+  isSameRelease,
+  type KubeObject,
+  qualify,
+} from '../../kube';
+import { findScope, type Manifests, type Scope, spansNamespaces } from '../../manifests';
 import { listReleases, type RenderedRelease } from '../../release';
-import { selectTopology } from '../../topology';
 import type { Comparison } from './compare';
+import { sortOwnObjects, withOwnObjects } from './own-objects';
+import { listOwnObjects, type Procedure } from './procedure';
 
 interface Rollout {
   readonly release: RenderedRelease;
@@ -22,122 +31,122 @@ interface Rollout {
   readonly plan?: Plan;
 }
 
-/** The steps of one release, or of several in one namespace that share a plain apply. */
-export interface Procedure {
-  readonly releases: readonly RenderedRelease[];
-  readonly steps: readonly Step[];
-  /** Undefined if no command applies the release without reaching another namespace. */
-  readonly scope?: Scope;
-  /** Undefined unless the steps are those of one installed release. */
-  readonly plan?: Plan;
+export function chooseQualifier({ changes }: Comparison, input: Manifests): Qualifier {
+  const objects = [...input.manifests, ...input.others, ...changes.leftBehind];
+  return spansNamespaces(objects) ? qualify : unqualified;
 }
 
-const toUpdate = (plan: Plan): Rollout => ({ release: plan.change.after, steps: plan.steps, plan });
+/** The applications that connect to a release, before or after its change. */
+export const findClients = ({ change }: Plan, { applications }: Comparison) =>
+  applications.filter(
+    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
+  );
 
-function listInstalls({ added, plans, takenOver }: Changes): Rollout[] {
+export function isAffected(plan: Plan, comparison: Comparison): boolean {
+  const { effects, added, takenOver, leftBehind } = comparison.changes;
+  const objects = [...effects.map(({ object }) => object), ...added, ...takenOver, ...leftBehind];
+  return (
+    comparison.findings.some((finding) => finding.plan === plan) ||
+    objects.some((object) => plan.change.after.owns(object)) ||
+    findClients(plan, comparison).some(changesPodTemplate)
+  );
+}
+
+function listInstalls(changes: Changes): Rollout[] {
   // A release that only gains a replica group has an added StatefulSet too.
   const isInstalled = (object: KubeObject) =>
-    plans.some(({ change }) => isSameRelease(change.after.statefulSet, object));
-  return listReleases(added.filter((object) => !isInstalled(object))).map((release) => {
-    const takesOver = takenOver.some((object) => release.owns(object));
-    return { release, steps: listInstallSteps(release, takesOver) };
+    changes.plans.some(({ change }) => isSameRelease(change.after.statefulSet, object));
+  return listReleases(changes.added.filter((object) => !isInstalled(object))).map((release) => ({
+    release,
+    steps: listInstallSteps(release, changes),
+  }));
+}
+
+/** The whole plan of each release that is new or has a possible change. New ones go first. */
+function listRollouts(comparison: Comparison): Rollout[] {
+  const { changes, clients, installed } = comparison;
+  const updates = changes.plans
+    .filter((plan) => plan.verdict !== 'impossible' && isAffected(plan, comparison))
+    .map((plan): Rollout => ({ release: plan.change.after, steps: plan.steps, plan }));
+  return [...listInstalls(changes), ...updates].map((rollout) => {
+    const { release } = rollout;
+    const { steps } = scheduleSteps({
+      ...rollout,
+      clients: clients.filter(({ releases }) =>
+        releases.some(({ title }) => title === release.title),
+      ),
+      leftovers: listLeftovers(release, installed),
+    });
+    return { ...rollout, steps };
   });
 }
 
+/** Whether one apply of a whole file is enough for it. */
 function isPlainApply({ plan, steps }: Rollout): boolean {
   if (plan !== undefined && plan.verdict !== 'rolls') return false;
   const actions = steps.flatMap((step) => step.actions);
   return !actions.some((action) => action.kind === 'apply' && action.serverSide);
 }
 
-/** @param plans those of the installed releases that need an apply */
+/** @returns the procedures in their order, and the changed objects that none of them applies */
 export function listProcedures(
-  plans: readonly Plan[],
-  changes: Changes,
+  comparison: Comparison,
   input: Manifests,
-): Procedure[] {
-  const installs = listInstalls(changes);
-  const plainReleases = [...installs, ...changes.plans.map(toUpdate)]
-    .filter(isPlainApply)
-    .map(({ release }) => release);
+): { procedures: Procedure[]; leftOut: KubeObject[] } {
+  const rollouts = listRollouts(comparison);
+  const reconnected = listOwnObjects(rollouts.flatMap(({ steps }) => steps));
+  const unaffected = comparison.changes.plans
+    .filter((plan) => plan.verdict === 'rolls' && !isAffected(plan, comparison))
+    .map(({ change }) => change.after);
+  const plainReleases = [
+    ...unaffected,
+    ...rollouts.filter(isPlainApply).map(({ release }) => release),
+  ];
+  const ownFiles = input.files.map((file) => ({ ...file, home: findHome(file.objects, rollouts) }));
   const procedures: Procedure[] = [];
-  // New releases go first, because the apply of another release may include their clients.
-  for (const { release, steps, plan } of [...installs, ...plans.map(toUpdate)]) {
-    const scope = findScope(input, release, plainReleases);
+  for (const { release, steps, plan } of rollouts) {
+    const scope = findScope(input, release, plainReleases, reconnected);
     const index = procedures.findIndex((earlier) => isSameApply(earlier.scope, scope));
     if (index < 0) {
-      procedures.push({ releases: [release], steps, scope, plan });
+      procedures.push({ releases: [release], steps, scope, plan, ownFiles });
       continue;
     }
     const shared = procedures[index];
     procedures[index] = {
       releases: [...shared.releases, release],
-      steps: joinSteps(selectTopology(release.descriptor), [...shared.steps, ...steps]),
+      steps: mergeSteps(shared.steps, steps),
       scope,
+      ownFiles,
     };
   }
-  return procedures;
+  const timings = sortOwnObjects(procedures, comparison, input);
+  return {
+    procedures: withOwnObjects(procedures, timings, chooseQualifier(comparison, input)),
+    leftOut: timings.leftOut ?? [],
+  };
 }
 
 const isSameApply = (a?: Scope, b?: Scope) =>
   a !== undefined && a.path === b?.path && a.selector === b.selector;
 
-/** The user's new or changed objects that the steps do not apply, or not in time. */
-export interface SkippedObjects {
-  /** A release may need these, such as its ServiceAccount. */
-  readonly before: readonly KubeObject[];
-  /** Workloads, which may need the changed releases. */
-  readonly after: readonly KubeObject[];
-  /** Those of other environments, and the clients of a release whose change is refused. */
-  readonly leftOut: readonly KubeObject[];
+/** The steps of two releases around the one apply that they share. */
+function mergeSteps(first: readonly Step[], second: readonly Step[]): Step[] {
+  const [a, b] = [first, second].map((steps) => steps.findIndex(({ id }) => id === 'apply'));
+  return [
+    ...first.slice(0, a),
+    ...second.slice(0, b + 1),
+    ...first.slice(a + 1),
+    ...second.slice(b + 1),
+  ];
 }
 
-type Timing = keyof SkippedObjects | 'applied';
-
-const applies = ({ scope }: Procedure, object: KubeObject) => scope?.others.includes(object);
-
-/** An object without a namespace is cluster-wide, or gets one when it is applied. */
-const mayShareNamespace = ({ metadata }: KubeObject, { namespace }: RenderedRelease) =>
-  !metadata.namespace || !namespace || metadata.namespace === namespace;
-
-export function findSkippedObjects(
-  procedures: readonly Procedure[],
-  { changes, unapplied }: Comparison,
-  { applications }: Manifests,
-): SkippedObjects {
-  const releases = procedures.flatMap((procedure) => procedure.releases);
-  const refused = changes.plans.filter(({ verdict }) => verdict === 'impossible');
-  const findFirstProcedure = (object: KubeObject) =>
-    procedures.find((procedure) => mayShareNamespace(object, procedure.releases[0]));
-
-  function findWorkloadTiming(object: KubeObject, workload: KubeObject): Timing {
-    if (procedures.some((procedure) => applies(procedure, object))) return 'applied';
-    if (refused.some(({ change }) => isConnected(workload, change.after))) return 'leftOut';
-    const isClient = releases.some((release) => isConnected(workload, release));
-    return isClient || findFirstProcedure(object) ? 'after' : 'leftOut';
-  }
-
-  function findTiming(object: KubeObject): Timing {
-    if (findPodSpec(object)) return findWorkloadTiming(object, object);
-    // An egress policy goes with its client, whose old pods it could cut off.
-    const client = applications.find((workload) => isEgressPolicyOf(object, workload));
-    if (client) return findWorkloadTiming(object, client);
-    const first = findFirstProcedure(object);
-    if (first === undefined) return 'leftOut';
-    return applies(first, object) ? 'applied' : 'before';
-  }
-
-  const select = (timing: Timing) => unapplied.filter((object) => findTiming(object) === timing);
-  return { before: select('before'), after: select('after'), leftOut: select('leftOut') };
-}
-
-/** Finds a release with steps whose namespace has all of the user's objects in a file. */
-export function findHomeRelease(objects: readonly KubeObject[], procedures: readonly Procedure[]) {
+/** Finds a release whose namespace has all of the user's objects in a file. */
+function findHome(objects: readonly KubeObject[], rollouts: readonly Rollout[]) {
   const others = objects.filter((object) => !hasReleaseLabel(object));
   const isHome = (release: RenderedRelease) => {
     // Only the file of a release shows where an object without a namespace belongs.
     const fallback = objects.some((object) => release.owns(object)) ? release.namespace : undefined;
     return others.every(({ metadata }) => (metadata.namespace ?? fallback) === release.namespace);
   };
-  return procedures.flatMap(({ releases }) => releases).find(isHome);
+  return rollouts.map(({ release }) => release).find(isHome);
 }

@@ -47,5 +47,5 @@ export async function findMissingObjectRisks(
 /** The Secret keys that a plan's own steps create. */
 function listKeysInSteps({ steps }: Plan): SecretKey[] {
   const actions = steps.flatMap((step) => step.actions);
-  return actions.filter((action) => action.kind === 'secret').map(({ key }) => key);
+  return actions.filter((action) => action.kind === 'password').map(({ key }) => key);
 }

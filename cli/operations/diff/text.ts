@@ -1,22 +1,15 @@
-// Formats the output of `diff`.
-
-import type { Step } from '../../changes';
 import {
-  type Changes,
-  canGenerate,
   canGoFirst,
-  changesConnection,
-  changesPodTemplate,
   describeCost,
   type Finding,
+  formatCommands,
   formatEffects,
   formatHeadline,
-  formatKey,
   formatLosses,
   formatObstacles,
   formatRow,
-  isConnected,
   item,
+  listFunctionLines,
   listTexts,
   listTitles,
   losesConnection,
@@ -25,33 +18,27 @@ import {
   paragraphs,
   type Qualifier,
   section,
-  unqualified,
   updatesClients,
 } from '../../changes';
-import { cliCommand, kubectlLine } from '../../command-lines';
+import { cliCommand } from '../../command-lines';
 import {
+  changesPodTemplate,
   firstStatefulSets,
-  type KubeObject,
-  objectReference,
   type Pair,
   qualify,
-  SERVER_SIDE,
   subtractObjects,
 } from '../../kube';
 import type { Manifests } from '../../manifests';
-import {
-  formatApplyOthers,
-  formatKubectlApply,
-  type Scope,
-  spansNamespaces,
-} from '../../manifests';
-import { findManagingTool, type RenderedRelease } from '../../release';
-import type { Action } from '../../topology';
+import { findScope } from '../../manifests';
+import { findManagingTool } from '../../release';
 import type { Comparison } from './compare';
-import { findHomeRelease, findSkippedObjects, listProcedures, type Procedure } from './procedures';
+import { type Procedure, toPlace } from './procedure';
+import { chooseQualifier, findClients, isAffected, listProcedures } from './procedures';
 
 /** Of a command, below its numbered step. */
 const INDENT = '       ';
+
+const FUNCTIONS_TITLE = 'Define these shell functions first, or use diff --script:';
 
 interface Report extends Comparison {
   readonly input: Manifests;
@@ -60,43 +47,28 @@ interface Report extends Comparison {
 
 /** The output of `diff`. The verdicts come first, so that a reviewer can stop reading there. */
 export function formatDiff(comparison: Comparison, input: Manifests): string {
+  const report = { ...comparison, input, qualifier: chooseQualifier(comparison, input) };
+  return `${paragraphs(formatSummary(comparison, input), formatInstructions(report))}\n`;
+}
+
+/** The verdicts, and what changes. */
+export function formatSummary(comparison: Comparison, input: Manifests): string {
   const { changes, findings, updating } = comparison;
-  const objects = [...input.manifests, ...input.others, ...changes.leftBehind];
-  const qualifier = spansNamespaces(objects) ? qualify : unqualified;
+  const qualifier = chooseQualifier(comparison, input);
   const report = { ...comparison, input, qualifier };
   const plans = changes.plans.filter((plan) => isAffected(plan, report));
-  const possible = plans.filter(({ verdict }) => verdict !== 'impossible');
   const unfinishedUpdates = updating.map((title) => `An update of ${title} has not finished.`);
   const effects = formatEffects(changes, qualifier);
   const isUnchanged = plans.length === 0 && findings.length === 0 && effects === '';
   if (isUnchanged)
-    return `${paragraphs('No change for any release in the input.', ...unfinishedUpdates)}\n`;
-  const text = paragraphs(
+    return paragraphs('No change for any release in the input.', ...unfinishedUpdates);
+  return paragraphs(
     // The headline of the only affected release already covers all findings.
     plans.length === 1 ? '' : formatHeadline('the whole input', findings),
     ...plans.map((plan) => formatVerdict(plan, report)),
     ...formatWarnings(findings, undefined),
     ...unfinishedUpdates,
     effects,
-    formatInstructions(listProcedures(possible, changes, input), report),
-    ...possible.map(({ change }) => formatLeftovers(change.after, changes)),
-  );
-  return `${text}\n`;
-}
-
-/** The applications that connect to a release, before or after its change. */
-const findClients = ({ change }: Plan, { applications }: Report) =>
-  applications.filter(
-    ({ before, after }) => isConnected(before, change.before) || isConnected(after, change.after),
-  );
-
-function isAffected(plan: Plan, report: Report): boolean {
-  const { effects, added, takenOver, leftBehind } = report.changes;
-  const objects = [...effects.map(({ object }) => object), ...added, ...takenOver, ...leftBehind];
-  return (
-    report.findings.some((finding) => finding.plan === plan) ||
-    objects.some((object) => plan.change.after.owns(object)) ||
-    findClients(plan, report).some(changesPodTemplate)
   );
 }
 
@@ -141,43 +113,23 @@ function describeClients(plan: Plan, report: Report): string {
 }
 
 /** With several releases, even a plain apply is a step, because it must stay in its environment. */
-const showsSteps = ({ plan }: Procedure, { manifests }: Manifests) =>
-  plan?.verdict === 'steps' || firstStatefulSets(manifests).length > 1;
+const showsSteps = ({ plan }: Procedure, { input, findings }: Report) =>
+  firstStatefulSets(input.manifests).length > 1 || needsSteps(plan, findings);
 
-/** The steps of all releases, between the user's objects that they skip. */
-function formatInstructions(procedures: readonly Procedure[], report: Report): string {
-  const { input, qualifier, unapplied } = report;
-  const steps = procedures.map((procedure) => formatProcedure(procedure, report));
-  const shown = procedures.filter((procedure) => procedure.scope && showsSteps(procedure, input));
-  if (shown.length === 0) return paragraphs(...steps);
-  const { before, after, leftOut } = findSkippedObjects(shown, report, input);
-  const notYetDue = unapplied.filter((object) => !before.includes(object));
+const needsSteps = (plan: Plan | undefined, findings: readonly Finding[]) =>
+  findings.some((finding) => finding.plan === plan && finding.kind === 'steps');
 
-  /** kubectl cannot select by name, so a file with an object that must wait gets no command. */
-  const formatSkipped = (
-    when: string,
-    due: readonly KubeObject[],
-    waiting: readonly KubeObject[],
-  ) =>
-    input.files.map(({ path, objects }) => {
-      const titles = listTitles(
-        objects.filter((object) => due.includes(object)),
-        qualifier,
-      );
-      if (titles === '') return '';
-      const home = findHomeRelease(objects, shown);
-      if (home === undefined) return item('', `${when}, apply ${titles}.`);
-      if (objects.some((object) => waiting.includes(object)))
-        return item('', `${when}, copy ${titles} to a separate file, and apply only that.`);
-      const command = formatApplyOthers(path, home.namespace);
-      return section(item('', `${when}, apply ${titles}:`), [`  ${command}`]);
-    });
-
+function formatInstructions(report: Report): string {
+  const { procedures, leftOut } = listProcedures(report, report.input);
+  const shown = procedures.filter((procedure) => procedure.scope && showsSteps(procedure, report));
+  const titles = shown.length > 0 ? listTitles(leftOut, report.qualifier) : '';
+  const commands = shown.flatMap((procedure) =>
+    procedure.steps.flatMap((step) => formatCommands(step, toPlace(procedure))),
+  );
   return paragraphs(
-    leftOut.length === 0 ? '' : item('', `The steps leave out ${listTitles(leftOut, qualifier)}.`),
-    ...formatSkipped('Before the steps', before, notYetDue),
-    ...steps,
-    ...formatSkipped('After the steps of each release', after, leftOut),
+    titles && item('', `The steps leave out ${titles}.`),
+    ...procedures.map((procedure) => formatProcedure(procedure, report)),
+    section(FUNCTIONS_TITLE, listFunctionLines(commands)),
   );
 }
 
@@ -191,84 +143,53 @@ function formatProcedure(procedure: Procedure, report: Report): string {
         'name. Put each namespace in its own file, such as with one cdk8s chart each, and run diff ' +
         'on that file.',
     );
-  const steps = showsSteps(procedure, report.input) ? formatSteps(procedure, scope) : '';
+  const steps = showsSteps(procedure, report) ? formatSteps(procedure) : formatLeftovers(procedure);
   if (plan === undefined) return steps;
   const hasWarnings = listTexts(report.findings, 'warning').length > 0;
-  const isApplyAsGood = !hasWarnings && scope.others.length === 0;
+  const isApplyAsGood = !hasWarnings && report.input.others.length === 0;
   return paragraphs(
     steps,
-    plan.verdict === 'steps' || isApplyAsGood ? formatApplyCommand(plan, scope, report) : '',
+    needsSteps(plan, report.findings) || isApplyAsGood ? formatApplyCommand(plan, report) : '',
   );
 }
 
-function formatSteps({ steps, releases }: Procedure, scope: Scope): string {
-  const [first] = releases;
+function formatSteps(procedure: Procedure): string {
+  const { steps, releases } = procedure;
   const lines = steps.flatMap((step, index) => [
-    numberedStep(step.text, index),
-    ...step.actions.map((action) => INDENT + formatAction(action, first, scope)),
+    numberedStep(step.isManual ? `Up to you: ${step.text}` : step.text, index),
+    ...formatCommands(step, toPlace(procedure)).map((line) => INDENT + line),
   ]);
   const names = releases.map(({ name }) => name).join(', ');
-  return section(`Steps for ${qualify(names, first.statefulSet)}:`, lines);
+  return section(`Steps for ${qualify(names, releases[0].statefulSet)}:`, lines);
 }
 
-function formatLeftovers(release: RenderedRelease, { leftBehind }: Changes): string {
-  const commands = leftBehind
-    .filter((object) => release.owns(object))
-    .map(
-      (object) => `  ${kubectlLine(object.metadata.namespace, 'delete', objectReference(object))}`,
-    );
-  return section(`After the rollout, delete what ${release.title} no longer has:`, commands);
+/** What a plain apply leaves to do. */
+function formatLeftovers(procedure: Procedure): string {
+  const commands = procedure.steps
+    .filter(({ id }) => id === 'delete-leftovers')
+    .flatMap((step) => formatCommands(step, toPlace(procedure)));
+  const title = `After the rollout, delete what ${procedure.releases[0].title} no longer has:`;
+  return section(
+    title,
+    commands.map((line) => `  ${line}`),
+  );
 }
 
 /** Empty if another tool is known to manage the release, or `apply` would change others too. */
-function formatApplyCommand(
-  { change, steps }: Plan,
-  scope: Scope,
-  { qualifier, applications }: Report,
-): string {
+function formatApplyCommand({ change }: Plan, report: Report): string {
+  const { input, qualifier, clients } = report;
+  const scope = findScope(input, change.after, [], []);
   const changesOthers =
-    scope.selector !== undefined || firstStatefulSets(scope.manifests).length > 1;
-  if (findManagingTool(change.before.statefulSet) !== undefined || changesOthers) return '';
+    scope?.selector !== undefined || firstStatefulSets(scope?.manifests ?? []).length !== 1;
+  if (findManagingTool(change.before.statefulSet) !== undefined || !scope || changesOthers)
+    return '';
   const { path, others } = scope;
   // `apply` cannot read a file from standard input, which it needs for its prompts.
   const lines = [`  ${cliCommand(change.after.namespace, 'apply', path === '-' ? 'FILE' : path)}`];
-  const remaining = steps.flatMap((step, index) =>
-    isUpToUser(step, change.after) ? `step ${index + 1}` : [],
-  );
-  if (remaining.length > 0) lines.push(item('It leaves to you: ', remaining.join(', ')));
-  const reconnected = applications.filter((pair) => changesConnection(pair, change));
   const skipped = subtractObjects(
     others,
-    reconnected.map(({ after }) => after),
+    clients.flatMap(({ objects }) => objects),
   );
   if (skipped.length > 0) lines.push(item('It does not update: ', listTitles(skipped, qualifier)));
   return section('Unless Argo CD, Flux or Helm manages the release, you can also run:', lines);
-}
-
-function isUpToUser({ actions }: Step, release: RenderedRelease): boolean {
-  const needsOwnSecret = (action: Action) =>
-    action.kind === 'secret' && !canGenerate(release, action.key);
-  return actions.length === 0 || actions.some(needsOwnSecret);
-}
-
-/** Formats an action as a shell command. */
-function formatAction(action: Action, release: RenderedRelease, scope: Scope): string {
-  const { name, namespace } = release;
-  switch (action.kind) {
-    case 'kubectl':
-    case 'wait':
-      return kubectlLine(namespace, ...action.args);
-    case 'apply':
-      return formatKubectlApply(scope, namespace, action.serverSide ? SERVER_SIDE : []);
-    case 'sequence':
-      return action.commands.map((args) => kubectlLine(namespace, ...args)).join(` &&\n${INDENT}`);
-    case 'backup':
-      return cliCommand(namespace, 'backup', 'create', name, '--yes');
-    case 'switchover':
-      return cliCommand(namespace, 'switchover', name, '--to', action.to, '--yes');
-    case 'secret':
-      return action.sameAs
-        ? `# ${formatKey(action.key)}: same as ${formatKey(action.sameAs)}`
-        : `# ${formatKey(action.key)}`;
-  }
 }

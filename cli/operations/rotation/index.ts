@@ -14,6 +14,7 @@ import { cliCommand, guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
   checkProbed,
+  hasOwnPassword,
   type InstalledRelease,
   type Problem,
   type ReleaseStatus,
@@ -149,8 +150,7 @@ function chooseUser(
   const defaultUser = descriptor.auth === 'password' ? 'default' : undefined;
   const user = requestedUser ?? defaultUser;
   if (user !== undefined && passwords.has(user)) return user;
-  // `members` is another name for `default`.
-  const users = [...passwords.keys()].filter((candidate) => candidate !== 'members');
+  const users = [...passwords.keys()].filter(hasOwnPassword);
   const advice = `specify one of the users ${users.join(', ')}`;
   throw new CommandError(
     requestedUser ? `${name} has no user ${requestedUser}; ${advice}` : advice,

@@ -4,7 +4,7 @@ import type { EnvVar } from 'kubernetes-types/core/v1';
 import { REDIS_PORT } from '../../../lib/internal';
 import { allContainers, findByName, type Pod, type Service } from '../../kube';
 import { withoutDuplicates } from '../../lists';
-import type { InstalledRelease } from '../../release';
+import { type InstalledRelease, parseAddresses } from '../../release';
 import { selectTopology } from '../../topology';
 
 export interface ClientSettings {
@@ -28,13 +28,12 @@ export function readClientSettings(
   const settings = allContainers(pod.spec).flatMap(({ env = [] }) =>
     env.flatMap(({ name, value = '' }) => {
       if (!selectTopology(release.descriptor).addressVariable.test(name)) return [];
-      const addresses = value.split(',').map((address) => address.split(':'));
-      const named = addresses.flatMap(([host]) => {
-        const [serviceName, namespace = pod.metadata.namespace] = host.split('.');
-        return namespace === release.namespace ? (findByName(services, serviceName) ?? []) : [];
-      });
+      const addresses = parseAddresses(value, pod.metadata.namespace);
+      const named = addresses
+        .filter(({ namespace }) => namespace === release.namespace)
+        .flatMap(({ service }) => findByName(services, service) ?? []);
       if (named.length === 0) return [];
-      const [[, port]] = addresses;
+      const [{ port }] = addresses;
       const stem = STEM.exec(name)?.[0];
       const sibling = (suffix: string) => env.find((other) => other.name === stem + suffix);
       return {

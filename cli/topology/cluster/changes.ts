@@ -16,7 +16,8 @@ import {
   maxmemory,
   replacesPods,
 } from '../change';
-import type { Change, Row, StepType } from '../topology';
+import type { StepType } from '../step-types';
+import type { Change, Row } from '../topology';
 import {
   activeShardCount,
   drainsShards,
@@ -91,7 +92,7 @@ function removesUnlistedShards(change: Change): boolean {
   return removesSlots(change) && listed < totalShardCount(change.before);
 }
 
-export const changeSteps: { readonly [id: string]: StepType } = {
+export const changeSteps: { readonly [id: string]: StepType<Change> } = {
   'check-room': {
     text:
       'Check that the remaining shards have room for all data, with 10% of `maxmemory` free. ' +
@@ -103,14 +104,19 @@ export const changeSteps: { readonly [id: string]: StepType } = {
     title: 'Draining the shards',
     needs: ['patch deployments.apps'],
     actions: ({ after }) => {
-      const manager = `deployment/${managerName(after.name)}`;
+      const deployment = managerName(after.name);
       // Shards are numbered from 0, and the highest are removed: if 3 remain, shard 3 is the first.
       const firstRemovedShard = totalShardCount(after);
       return [
-        kubectlAction('set', 'env', manager, `SHARD_COUNT=${activeShardCount(after)}`),
+        kubectlAction(
+          'set',
+          'env',
+          `deployment/${deployment}`,
+          `SHARD_COUNT=${activeShardCount(after)}`,
+        ),
         {
           kind: 'wait',
-          args: ['rollout', 'status', manager],
+          deployment,
           readPending: (kubectl) => readUndrained(kubectl, after.name, firstRemovedShard),
         },
       ];
@@ -127,7 +133,7 @@ export const revisedRows: { readonly [id: string]: Partial<Row> } = {
   // and the manager would undo an earlier switchover.
   'fewer-members': {
     props: ['membersPerShard'],
-    steps: ['scale-down', 'delete-members'],
+    steps: ['scale-down', 'delete-claims'],
     reason:
       'Without extra steps, Kubernetes stops a second member of each shard while it removes the ' +
       'first.',
@@ -200,7 +206,7 @@ export const changeRows: readonly Row[] = [
     id: 'remove-slots',
     title: 'Remove shards that own slots',
     props: ['shards', 'drainingShards'],
-    steps: ['drain', 'delete-groups'],
+    steps: ['drain', 'delete-claims'],
     reason:
       '`cdk8s-redis-ha apply` drains them first, which keeps every key. With kubectl, Argo CD or ' +
       'Flux, you must drain them in a separate change: ' +

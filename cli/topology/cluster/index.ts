@@ -21,7 +21,7 @@ import {
 import { checkUntargetedCommand } from './client';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
-import { readLiveState, readPending } from './scaling';
+import { awaitData, readLiveState } from './scaling';
 import { type ClusterStatus, readStatus, selectGroup } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
@@ -79,7 +79,7 @@ export const cluster: Topology<ClusterStatus> = {
   conversion,
   dataTransfer,
   readLiveState,
-  readPending,
+  awaitData,
   accessRequirements: () => [],
   describeConnection,
   internalUsers: INTERNAL_USERS,

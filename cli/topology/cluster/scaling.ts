@@ -6,7 +6,8 @@ import { findVariable, ignoreFailure, type Kubectl } from '../../kube';
 import { findRelease, type RenderedRelease } from '../../release';
 import { counted } from '../../units';
 import { listSets } from '../change';
-import type { Change, LiveState, Pending } from '../topology';
+import type { Action, Pending } from '../step-types';
+import type { Change, LiveState } from '../topology';
 import { isWorking, runsCurrentRevision } from './manager';
 import { ownsSlots, type ShardStatus } from './observed';
 import { type ClusterStatus, readStatus } from './status';
@@ -91,9 +92,13 @@ function estimateMemory(
   return fullest === 0 ? undefined : fullest;
 }
 
-/** What the manager still has to do. Undefined once the cluster has the declared layout. */
-export async function readPending(kubectl: Kubectl, release: string): Promise<Pending | undefined> {
-  return findPending(kubectl, await readCurrentStatus(kubectl, release));
+/** Waits until the cluster has the declared layout. */
+export function awaitData({ name }: RenderedRelease): Extract<Action, { kind: 'wait' }> {
+  return {
+    kind: 'wait',
+    deployment: managerName(name),
+    readPending: async (kubectl) => findPending(kubectl, await readCurrentStatus(kubectl, name)),
+  };
 }
 
 /** What remains of the drain of shard `firstLeaving` and later ones. Undefined once it is done. */

@@ -20,7 +20,8 @@ import {
   PLACEMENT_PROPS,
   staysOn,
 } from '../change';
-import type { Change, Row, StepType } from '../topology';
+import type { StepType } from '../step-types';
+import type { Change, Row } from '../topology';
 import { findMasterAddress } from './shape';
 
 /** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
@@ -117,7 +118,7 @@ export const conversion =
   'move the data to a second release by hand, because no command takes it from a `RedisCluster` ' +
   `to a \`Redis\`: ${guide('operate-shards/go-back-to-sentinel')}.`;
 
-export const changeSteps: { readonly [id: string]: StepType } = {
+export const changeSteps: { readonly [id: string]: StepType<Change> } = {
   'leave-client-redis-port': {
     text:
       "Move any client of port 6379 on the release's own Service to Sentinel, or add the proxy and " +
@@ -136,6 +137,8 @@ export const changeSteps: { readonly [id: string]: StepType } = {
     title: 'Taking over from the source',
     needs: [EXEC_PERMISSION],
     endsMigration: true,
+    isDue: ({ replacesPods }, { isAsked }) => isAsked && replacesPods,
+    onlyIf: 'not-applied',
     actions: ({ before }) => [execAction(`${before.name}-0`, scriptCommand('take-over.sh'))],
   },
 };

@@ -12,6 +12,9 @@ import {
   THRESHOLD,
 } from './placeholders';
 
+/** From this share on, the alerts and `status` report the memory or a volume as nearly full. */
+export const NEARLY_FULL_PERCENT = 90;
+
 /** Selects the series of all exporters in the member pods. */
 const exporters = serviceSeries(METRICS_SERVICE);
 
@@ -69,7 +72,7 @@ export const SERVER_ALERTS: Alert[] = [
     unless: ['evicts-any-key'],
     severity: 'warning',
     expression: `max(${MEMORY_USAGE}) > ${THRESHOLD}`,
-    threshold: percentage(90),
+    threshold: percentage(NEARLY_FULL_PERCENT),
     seconds: 600,
     summary: '{{ $value | humanizePercentage }} of maxmemory is in use',
     description:
@@ -136,7 +139,7 @@ export const SERVER_ALERTS: Alert[] = [
     expression:
       `kubelet_volume_stats_available_bytes${CLAIM_SELECTOR} / ` +
       `kubelet_volume_stats_capacity_bytes${CLAIM_SELECTOR} < ${THRESHOLD}`,
-    threshold: percentage(10),
+    threshold: percentage(100 - NEARLY_FULL_PERCENT),
     seconds: 900,
     summary:
       'the volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} left',

@@ -12,7 +12,7 @@ import {
 import type { Release } from '../release';
 import { type ApplicationUser, resolveApplicationUsers } from './acl';
 import type { AclProps, AclUserProps } from './acl-props';
-import { DEFAULT_PASSWORD_KEY, userPasswordKey } from './secret-keys';
+import { DEFAULT_PASSWORD_KEY, INTERNAL_PASSWORD_KEY, userPasswordKey } from './secret-keys';
 import type { SecretReference } from './secret-reference';
 import type { EncryptionSettings } from './tls';
 import { type Password, passwordVolume } from './volume';
@@ -99,7 +99,7 @@ export class Auth {
   public static acl(props: AclProps = {}): Auth {
     checkType('AclProps', 'auth', props);
     const name = props.secret === undefined ? undefined : secretName(props.secret);
-    const key = props.internalKey ?? 'internal-password';
+    const key = props.internalKey ?? INTERNAL_PASSWORD_KEY;
     return new Auth({ secretName: name, key, isShared: false, acl: props }, props);
   }
 

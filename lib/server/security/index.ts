@@ -10,7 +10,12 @@ export { validateCommandRules } from './commands';
 export { globCovers, globMatches } from './glob';
 export { checkKnownVulnerability } from './known-vulnerability';
 export * from './rules';
-export { DEFAULT_PASSWORD_KEY, secondPasswordKey, userPasswordKey } from './secret-keys';
+export {
+  DEFAULT_PASSWORD_KEY,
+  INTERNAL_PASSWORD_KEY,
+  secondPasswordKey,
+  userPasswordKey,
+} from './secret-keys';
 export type { SecretReference } from './secret-reference';
 export * from './tls';
 export { ClientAuthentication, type TlsProps } from './tls-props';

@@ -8,6 +8,9 @@ import type { SecretReference } from './secret-reference';
 /** The key of the release's own password, unless the props name another. */
 export const DEFAULT_PASSWORD_KEY = 'redis-password';
 
+/** With ACL users, the key of the password with which the members log in to each other. */
+export const INTERNAL_PASSWORD_KEY = 'internal-password';
+
 /** The key of a user's password, unless the props name another. */
 export const userPasswordKey = (user: string) => `${user}-password`;
 

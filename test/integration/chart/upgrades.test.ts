@@ -160,7 +160,7 @@ test('every row of the chart has a pair here', () => {
 
 test('a change with steps passes only with the number of this revision', async () => {
   const steps = await upgrade({}, OPEN);
-  expect(steps).toMatch(/--set confirmRevision=1\n.*kubectl -n shop delete pods -l /s);
+  expect(steps).toMatch(/--set confirmRevision=1\n.*kubectl -n shop delete pods --selector=/s);
   expect(steps).not.toContain('{{');
   expect(await upgrade({}, { ...OPEN, confirmRevision: 1 })).toBe('');
   expect(await upgrade({}, { ...OPEN, confirmRevision: 7 })).not.toBe('');
@@ -201,7 +201,9 @@ test('one server without a PVC starts empty once that is confirmed', async () =>
 });
 
 test('a full restart does not wait for a copy of data that it discards', async () => {
-  expect(await upgrade(CACHE, { ...CACHE, ...OPEN })).toMatch(/delete pods -l .* --grace-period=1/);
+  expect(await upgrade(CACHE, { ...CACHE, ...OPEN })).toMatch(
+    /delete pods --selector=.* --grace-period=1/,
+  );
   expect(await upgrade({}, OPEN)).not.toContain('--grace-period');
 });
 

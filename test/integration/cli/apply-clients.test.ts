@@ -68,6 +68,29 @@ test.each<[string, Shop, Shop, string[]]>([
   expect(await listEvents(from, to)).toEqual(events);
 });
 
+test("a workload from a server-side apply is written in its installer's name", async () => {
+  const withUser = {
+    props: { auth: Auth.fromSecret('redis', { users: [{ name: 'a', keys: ['*'] }] }) },
+  };
+  await apply({ ...withUser, connect: { user: 'a' } });
+  const fieldsV1 = { 'f:spec': { 'f:containers': { 'k:{"name":"main"}': { 'f:image': {} } } } };
+  const managedFields = [{ manager: 'kubectl', operation: 'Apply', fieldsV1 }];
+  Object.assign(cluster.find('Deployment', 'web').metadata, { annotations: {}, managedFields });
+  cluster.writes.length = 0;
+  await apply(withUser);
+  expect(cluster.writes[0]).toMatch(/^apply --server-side .*--field-manager=kubectl/);
+});
+
+test('a user stays while an old pod of its workload is still stopping', async () => {
+  await apply(users('a', 'b'));
+  const installed = JSON.stringify(cluster.find('StatefulSet', 'redis').spec);
+  const items = [{ kind: 'Pod', metadata: { name: 'web-1', deletionTimestamp: 'now' } }];
+  sabotage.override = ({ line }) =>
+    line.startsWith('get pods --selector=cdk8s.io') && JSON.stringify({ items });
+  expect(await apply(users('b'), '--timeout=30')).toMatchObject({ code: 1 });
+  expect(JSON.stringify(cluster.find('StatefulSet', 'redis').spec)).toBe(installed);
+});
+
 test('a workload gets the new objects that it needs', async () => {
   await apply({});
   const { output } = await apply({ ...PROXIED, hasSettings: true });

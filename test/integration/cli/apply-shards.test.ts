@@ -40,7 +40,7 @@ test.each([false, true])('fewer shards are drained first (no exec: %s)', async (
   expect(cluster.created).toEqual([]);
   const left = cluster.objects.filter(({ metadata }) => /shard[34]/.test(metadata.name));
   expect(new Set(left.map(({ kind }) => kind))).toEqual(new Set(['PersistentVolumeClaim']));
-  expect(text).toMatch(/delete pvc( data-redis-shard[34]-[01]){4}(?! data)/);
+  expect(text).toMatch(/delete( pvc\/data-redis-shard[34]-[01]){4}(?! pvc)/);
 });
 
 test('after kubectl has applied fewer shards, diff asks for drainingShards', async () => {
@@ -94,7 +94,7 @@ test('diff approves the second commit only once the shard is drained', async () 
   await succeed({ drainingShards: 1 });
   const { code = 0, output } = await run(['diff', write({})]);
   expect(code).toBe(0);
-  expect(output).toContain('delete statefulset/redis-shard3');
+  expect(output).toMatch(/delete .*statefulset\/redis-shard3/);
   expect(output).not.toContain('The release');
   cluster.first = {
     '^get statefulsets.apps --show-managed-fields': forbidden('list', 'statefulsets'),

@@ -7,6 +7,7 @@ import {
   DOUBLED,
   EMPTY_DIR,
   file,
+  flat,
   inClass,
   install,
   interrupt,
@@ -19,7 +20,7 @@ import {
 
 test('names the PVCs that removed members leave behind', async () => {
   await install({ members: 5 });
-  expect((await succeed()).output).toMatch(/delete pvc data-redis-3 data-redis-4`\n$/);
+  expect((await succeed()).output).toMatch(/delete pvc\/data-redis-3 pvc\/data-redis-4 \S+`\n$/);
 });
 
 describe('larger volumes after kubectl rollout restart', () => {
@@ -157,6 +158,88 @@ test('a move to an emptyDir needs --checked, and keeps the PVCs', async () => {
   expect((await apply(EMPTY_DIR)).code).toBe(2);
   expect(cluster.writes).toEqual([]);
   const { output } = await succeed(EMPTY_DIR, ['--yes', '--checked']);
-  expect(output).toMatch(/delete pvc data-redis-0 data-redis-1 data-redis-2/);
+  expect(output).toMatch(/delete( pvc\/data-redis-[012]){3}/);
   expect(sizes()).toHaveLength(3);
+});
+
+const claimIds = () =>
+  ['redis-0', 'redis-1', 'redis-2'].map(
+    (pod) => cluster.find('PersistentVolumeClaim', `data-${pod}`)?.metadata.uid,
+  );
+
+test('the way back from an emptyDir names the kept PVCs, and deletes none unconfirmed', async () => {
+  await install();
+  await succeed(EMPTY_DIR, ['--yes', '--checked']);
+  const kept = claimIds();
+  const names = /Up to you: [^.]*data-redis-0,\s+data-redis-1,\s+data-redis-2/;
+  expect(await apply()).toMatchObject({ code: 2, output: expect.stringMatching(names) });
+  expect((await run(['diff', file])).output).toMatch(names);
+  expect(claimIds()).toEqual(kept);
+  await succeed({}, ['--yes', '--checked']);
+  expect(claimIds().filter((uid) => kept.includes(uid))).toEqual([]);
+});
+
+describe('a pod that is lost during a move from an emptyDir', () => {
+  beforeEach(async () => {
+    await install(EMPTY_DIR);
+    await interrupt({}, /^apply/);
+    cluster.remove(cluster.find('Pod', 'redis-1'));
+    cluster.tick();
+    expect(cluster.all('Pod')).toHaveLength(2);
+  });
+
+  test.each([
+    ['forward', {}, 3],
+    ['back', EMPTY_DIR, 0],
+  ])('leaves a way %s', async (_, settings, claimCount) => {
+    await succeed(settings, ['--yes', '--checked']);
+    expect(cluster.state.unhealthy).toBeUndefined();
+    expect([sizes().length, cluster.violations]).toEqual([claimCount, []]);
+  });
+});
+
+test('any failure during a move prints the way forward and the way back', async () => {
+  await install();
+  cluster.add('StorageClass', 'fast');
+  cluster.obstacle = 'the Sentinels disagree';
+  const { stderr } = await apply(inClass('fast'), ['--yes', '--force']);
+  expect(stderr).toMatch(/again.*apply PREVIOUS_FILE/s);
+});
+
+test('the way back to the default class replaces only the volume that has moved', async () => {
+  await install();
+  cluster.add('StorageClass', 'broken');
+  const [first, second] = claimIds();
+  expect((await apply(inClass('broken'))).code).toBe(1);
+  await succeed();
+  expect(claimIds().slice(0, 2)).toEqual([first, second]);
+});
+
+test('a move to the default class goes on after an interruption without a StatefulSet', async () => {
+  cluster.add('StorageClass', 'old');
+  await install(inClass('old'));
+  await interrupt({}, /^delete statefulset/);
+  await succeed();
+  const classes = cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.storageClassName);
+  expect(classes).toEqual(['standard', 'standard', 'standard']);
+});
+
+test.each<[object, object]>([
+  [{}, DOUBLED],
+  [{}, inClass('fast')],
+  [{}, EMPTY_DIR],
+  [EMPTY_DIR, {}],
+  [{ members: 5, proxy: {} }, {}],
+  [SNAPSHOTS, CACHE],
+  [{}, { auth: { acl: {} } }],
+])('diff prints the steps that apply runs, from %j to %j', async (from, to) => {
+  cluster.add('StorageClass', 'fast');
+  await install(from);
+  const { output = '' } = await succeed(to, ['--dry-run', '--output=json']);
+  const [{ steps }] = JSON.parse(output);
+  const printed = flat((await run(['diff', file])).output);
+  const positions = steps.map((text: string) => printed.indexOf(flat(text)));
+  expect(positions).not.toContain(-1);
+  expect(positions).toEqual(positions.toSorted((a: number, b: number) => a - b));
+  expect(printed).not.toContain(` ${steps.length + 2}. `);
 });

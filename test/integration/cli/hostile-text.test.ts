@@ -220,7 +220,7 @@ test(
         writeFileSync(at(name), String(editFields(text, edit)));
       return attempt(['diff', at('old.json'), at('new.json')], () => undefined);
     });
-    expect(control.text).toMatch(/^ +# .*kubectl -n shop scale/ms);
+    expect(control.text).toMatch(/copy_password .*kubectl -n shop scale/s);
   },
   TIMEOUT_MS,
 );

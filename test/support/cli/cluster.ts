@@ -202,9 +202,14 @@ export class FakeCluster {
     const isDone = (pod: Manifest<'Pod'>) =>
       isReady(pod) && pod.metadata.labels['controller-revision-hash'] === revision;
     for (const pod of this.podsOf(set)) if (parseOrdinal(pod) >= replicas) this.stop(pod);
-    const pods = Array.from({ length: replicas }, (_, ordinal) =>
-      this.ensurePod(set, ordinal, revision),
-    );
+    const pods: Manifest<'Pod'>[] = [];
+    // The real controller fails at a pod that lacks the PVC of the template, and creates no later one.
+    const isFailing = (pod: Manifest<'Pod'>) =>
+      set.spec.volumeClaimTemplates && hasEmptyDir(pod.spec);
+    for (let ordinal = 0; ordinal < replicas; ordinal++) {
+      const isMissing = !this.find('Pod', `${set.metadata.name}-${ordinal}`);
+      if (!isMissing || !pods.some(isFailing)) pods.push(this.ensurePod(set, ordinal, revision));
+    }
     const next = pods.reverse().find((pod) => !isDone(pod));
     if (next && isReady(next) && set.spec.updateStrategy.type !== 'OnDelete') this.stop(next);
     const currentRevision = next ? (set.status?.currentRevision ?? revision) : revision;
@@ -308,8 +313,11 @@ export class FakeCluster {
       .sort((a, b) => parseOrdinal(a) - parseOrdinal(b));
     // The real controller would not create it again.
     if (pod !== first) this.violations.push(`${pod.metadata.name} went too early`);
-    const others = this.state.members.filter(({ name }) => name !== pod.metadata.name);
-    if (pod.metadata.name === this.master || others.some(({ ready }) => !ready))
+    const others = this.all('Pod').filter((each) => each !== pod);
+    // While a pod is missing, no switchover can be planned, and the master hands over as it stops.
+    const isComplete = others.length === this.set.spec.replicas - 1;
+    const isMaster = isComplete && pod.metadata.name === this.master;
+    if (isMaster || others.length === 0 || !others.every(isReady))
       this.violations.push(`${pod.metadata.name} was deleted while it was needed`);
   }
 

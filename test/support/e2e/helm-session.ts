@@ -20,7 +20,7 @@ export function helmSession() {
       () => Promise.reject(new Error('the upgrade was not refused')),
       ({ message }) => message,
     );
-    for (const [, command, flag] of refusal.matchAll(/^ {5}(\S.*)|add: --set (\S+)$/gm))
+    for (const [, command, flag] of refusal.matchAll(/((?:^ {5}.*\n?)+)|add: --set (\S+)$/gm))
       await (flag ? upgrade({}, `--set=${flag}`) : run('sh', ['-ec', command]));
   }
 

@@ -125,10 +125,12 @@ export class Controller {
       case 'kubectl':
         return this.kubectl(...action.args);
       case 'switchover':
-        return this.switchover(parseOrdinal(action.to));
+        return this.switchover(parseOrdinal(action.pods[0]));
+      case 'rollout':
+        return this.roll();
       case 'wait':
         return void (await release.settled(400));
-      case 'secret': {
+      case 'password': {
         const { key, sameAs } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
         const secret = release.secrets[key.secret] ?? {};
@@ -144,8 +146,7 @@ export class Controller {
   /** Does what kubectl would, for the commands of the steps. */
   async kubectl(...args: readonly string[]): Promise<void> {
     const [verb, target] = args;
-    if (verb === 'rollout') await this.roll();
-    else if (verb === 'scale') await this.scale(parseOrdinal(args[3]));
+    if (verb === 'scale') await this.scale(parseOrdinal(args[3]));
     else if (verb === 'set' && target === 'env') await this.setEnv(args[2], args[3]);
     else if (verb === 'exec') await this.exec(target, ...args.slice(args.indexOf('--') + 1));
     else if (verb === 'delete' && target === 'pods') await this.deleteAll(args);

@@ -162,10 +162,12 @@ test('a namespace that only one file sets may move the release', async () => {
 test('a first password ends with 2, and with the commands in their order', async () => {
   const { output, code } = await diff('auth: { none: {} }', '');
   expect(output.match(/(?<=^ {7})\S.*/gm)).toEqual([
-    '# the key redis-password of the Secret redis',
+    expect.stringContaining('add_password redis redis redis-password'),
     'kubectl -n shop apply -f new.yaml',
     expect.stringMatching(/^kubectl -n shop delete pods --selector=.*=database,.*release=redis/),
     expect.stringContaining('rollout status'),
+    expect.stringContaining('wait pod redis-0 redis-1 redis-2'),
+    expect.stringContaining('delete configmap'),
   ]);
   expect(code).toBe(2);
 });
@@ -185,8 +187,8 @@ test('two files cannot tell whether the data fits into less memory', async () =>
 });
 
 test('lists what an apply leaves behind', async () => {
-  expect((await diff('proxy: {}', '')).output).toContain(
-    'kubectl -n shop delete deployment/redis-proxy\n',
+  expect((await diff('proxy: {}', '')).output).toMatch(
+    /kubectl -n shop delete .*deployment\/redis-proxy /,
   );
 });
 
@@ -362,6 +364,9 @@ test('warns once of an engine upgrade without rollback, also with a verification
   expect(output.match(/newer data format/g)).toHaveLength(1);
 });
 
+/** The output without the shell functions at its end. */
+const withoutFunctions = (output: string) => output.replace(/^.*\nfail\(\) \{$[\s\S]*/m, '');
+
 test('only commands are wider than 80 columns', async () => {
   const backup = (to: string) => `backup: { schedule: '0 2 * * *', to: ${to} }\n`;
   const { output } = await diff(
@@ -369,7 +374,9 @@ test('only commands are wider than 80 columns', async () => {
     backup('{ s3: { bucket: backups, secret: store } }'),
   );
   expect(
-    output.split('\n').filter((line) => line.length > 80 && !/kubectl|npx/.test(line)),
+    withoutFunctions(output)
+      .split('\n')
+      .filter((line) => line.length > 80 && !/kubectl|npx/.test(line)),
   ).toEqual([]);
 });
 
@@ -426,9 +433,9 @@ test.each<[string, object, object?]>([
   'five lines give the verdict (%s), and a page each change once',
   async (verdict, to, from = {}) => {
     const { output = '' } = await run(['diff', withApplication(from), withApplication(to)]);
-    const lines = output.trimEnd().split('\n');
+    const lines = withoutFunctions(output).trimEnd().split('\n');
     expect(lines.slice(0, 5).join()).toMatch(new RegExp(verdict));
-    expect(lines.length).toBeLessThanOrEqual(verdict.includes('stop once') ? 50 : 40);
+    expect(lines.length).toBeLessThanOrEqual(verdict.includes('stop once') ? 60 : 45);
     const changes = lines.filter((line) => line.startsWith('  - '));
     expect(changes).toEqual([...new Set(changes)]);
     expect(output).not.toContain('ingress: changed');
@@ -438,7 +445,7 @@ test.each<[string, object, object?]>([
       expect(/ha apply.*Deployment shop-web/s.test(output)).toBe(
         !verdict.includes('new connection'),
       );
-    expect(/you: step 1, step 4/.test(output)).toBe('tls' in to);
+    expect(/1\. Up to you: .*Secret tls/s.test(output)).toBe('tls' in to);
   },
 );
 
@@ -493,9 +500,11 @@ describe('with the cluster', () => {
   test('names a connected application that restarts, unless it cannot be read', async () => {
     const objects = readObjects(withApplication({}));
     const words = ['diff', withApplication({ members: 5 })];
-    cluster(objects.slice(0, -1), { '^get --ig.*found --f': JSON.stringify(objects.at(-1)) });
+    cluster(objects.slice(0, -1), {
+      '^get --show-managed-fields --ig': JSON.stringify(objects.at(-1)),
+    });
     expect((await run(words)).output).toMatch(/Clients: +Deployment shop-web/);
-    cluster(objects.slice(0, -1), { '^get --ig.*found --f': failed('Forbidden') });
+    cluster(objects.slice(0, -1), { '^get --show-managed-fields --ig': failed('Forbidden') });
     expect((await run(words)).output).toMatch(/Clients: +no connected workload/);
   });
 
@@ -619,7 +628,12 @@ describe('with the cluster', () => {
     cluster([]);
     expect((await run(['diff', plain])).code).toBe(0);
     const [claim] = find(readObjects(plain), 'StatefulSet').spec.volumeClaimTemplates;
-    const items = [{ ...claim, metadata: { name: 'data-redis-0' } }];
+    const items = [
+      {
+        ...claim,
+        metadata: { name: 'data-redis-0', labels: { 'cdk8s-redis-ha/release': 'redis' } },
+      },
+    ];
     cluster([], { '^get pods,': JSON.stringify({ items }) });
     expect((await run(['diff', plain])).code).toBe(2);
   });
@@ -636,7 +650,11 @@ describe('with the cluster', () => {
     const status = { currentRevision: 'a', updateRevision: 'a', replicas: 3, updatedReplicas: 2 };
     const pod = (revision: string, ordinal: number) => ({
       kind: 'Pod',
-      metadata: { name: `redis-${ordinal}`, labels: { 'controller-revision-hash': revision } },
+      metadata: {
+        name: `redis-${ordinal}`,
+        labels: { 'cdk8s-redis-ha/release': 'redis', 'controller-revision-hash': revision },
+      },
+      spec: {},
       status: { phase: 'Pending' },
     });
     cluster(
@@ -722,7 +740,7 @@ describe('with the cluster', () => {
     const own = JSON.stringify({ apiVersion: 'v1', kind: 'ServiceAccount', metadata });
     const file = written(`${readFileSync(plain, 'utf8')}\n---\n${own}`);
     const installed = readObjects(manifests('five', 'namespace: shop\nmembers: 5'));
-    cluster(installed, { '^get --ig.*found --f': exists ? own : '' });
+    cluster(installed, { '^get --show-managed-fields --ig': exists ? own : '' });
     expect((await run(['diff', file])).output?.includes('ServiceAccount own')).toBe(!exists);
   });
 
@@ -775,7 +793,7 @@ describe('with the cluster', () => {
   });
 
   test('names the operator of a missing CRD', async () => {
-    cluster([], { '^get --ig.*found --f': failed('no matches for kind "Certificate"') });
+    cluster([], { '^get --show-managed-fields --ig': failed('no matches for kind "Certificate"') });
     const file = manifests('tls', 'tls: { certManager: { issuerRef: { name: ca } } }');
     expect(await run(['diff', file])).toEqual({
       stderr: expect.stringContaining('install cert-manager'),

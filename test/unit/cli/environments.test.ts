@@ -108,8 +108,8 @@ test('with any two edits, the exit code agrees with the headline, and steps stay
 }, 120_000);
 
 test.each<[Layout, string, number]>([
-  ['FILE_PER_CHART', 'redis', 2],
-  ['FOLDER_PER_CHART_FILE_PER_RESOURCE', 'redis', 2],
+  ['FILE_PER_CHART', 'redis', 4],
+  ['FOLDER_PER_CHART_FILE_PER_RESOURCE', 'redis', 4],
   ['FILE_PER_APP', 'queue', 2],
   ['FILE_PER_APP', 'redis', 0],
 ])(
@@ -160,7 +160,7 @@ test('a workload that moves is named under the release that it leaves', async ()
   expect(result).toMatchObject({ code: 2, losses: [loss] });
 });
 
-test('with two releases in one file, a client that changes is applied after all steps', async () => {
+test('with two releases in one file, a client that changes is applied after its release', async () => {
   const listCommands = async (edit: RedisProps) => {
     const { output } = await diff((chart, isEdited) => {
       new Redis(chart, 'cache', isEdited ? edit : {}).connect(addWeb(chart));
@@ -168,10 +168,10 @@ test('with two releases in one file, a client that changes is applied after all 
     });
     return output.match(/(?<=apply -l )\S+|(?<=apply )-f/g);
   };
-  const releases = ['cdk8s-redis-ha/release=cache', 'cdk8s-redis-ha/release=queue'];
   expect(await listCommands(EDITS.secret.after)).toEqual([
-    ...releases,
+    'cdk8s-redis-ha/release=cache',
     "'!cdk8s-redis-ha/release'",
+    'cdk8s-redis-ha/release=queue',
   ]);
   expect(await listCommands(EDITS.directive.after)).toEqual(['-f']);
 });

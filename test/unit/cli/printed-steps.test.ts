@@ -1,7 +1,7 @@
 // Someone who follows the steps of `diff` applies every new or changed object, or is told about it.
 
 import { isDeepStrictEqual } from 'node:util';
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import * as fc from 'fast-check';
 import { run } from '../../../cli';
 import { hasReleaseLabel, qualifiedTitle } from '../../../cli/kube';
@@ -134,8 +134,8 @@ test('a server does not stay down for want of its new ServiceAccount', async () 
 
 test('an application can resolve a new release, which is installed after its Secret', async () => {
   const { applies, changed, output } = await diffShop({ cache: 'new' });
-  expect(applies.map(listApplied)).toEqual([expect.arrayContaining(changed)]);
-  expect(output).toMatch(/Secret cache\n.*kubectl -n shop apply .*status statefulset\/cache/s);
+  expect(applies.flatMap(listApplied)).toEqual(expect.arrayContaining(changed));
+  expect(output).toMatch(/add_password cache .*apply .*status statefulset\/cache.*apply -l '!/s);
 });
 
 test('the steps wait for each shard of a new release', async () => {
@@ -148,7 +148,7 @@ test('the steps wait for each shard of a new release', async () => {
 
 test.each([
   ['steps', ['ServiceAccount', 'StatefulSet']],
-  ['stepsAndClient', ['StatefulSet', 'StatefulSet', 'ServiceAccount']],
+  ['stepsAndClient', ['StatefulSet', 'ServiceAccount', 'StatefulSet']],
 ] as const)(
   'own objects go first, unless a changed client would too (%s)',
   async (queue, kinds) => {
@@ -177,4 +177,27 @@ test('no command applies a refused change, or a client of that release', async (
   const names = applies.flatMap(listApplied).map(({ metadata }) => metadata.name);
   expect(names).toContain('cache');
   expect(names.filter((name) => !name.startsWith('cache'))).toEqual([]);
+});
+
+test('a client moves to a user after the rollout that adds it, and before the one that removes it', async () => {
+  const listSelectors = async (hasUserFirst: boolean) => {
+    const { applies } = await diff((chart, isEdited) => {
+      const users = isEdited === hasUserFirst ? [] : [{ name: 'orders', keys: ['*'] }];
+      const redis = new Redis(chart, 'redis', { auth: Auth.fromSecret('redis', { users }) });
+      redis.connect(addWeb(chart), { user: users.at(0)?.name });
+    });
+    return applies.map((command) => listApplied(command).some(hasReleaseLabel));
+  };
+  expect(await listSelectors(false)).toEqual([true, false]);
+  expect(await listSelectors(true)).toEqual([false, true]);
+});
+
+test('a patched memory limit is judged like the prop', async () => {
+  const { code, output } = await diff((chart, isEdited) => {
+    const limit = '/spec/template/spec/containers/0/resources/limits/memory';
+    const { statefulSet } = new Redis(chart, 'redis');
+    if (isEdited) statefulSet.addJsonPatch(JsonPatch.replace(limit, '256Mi'));
+  });
+  expect(code).toBe(2);
+  expect(output).toMatch(/Data: +at risk.*used_memory/s);
 });

@@ -311,7 +311,7 @@ describe('growth from one server', () => {
   });
 
   test.each<[string, RedisProps, RedisProps]>([
-    ['copy-passwords', {}, { auth: Auth.fromSecret('other') }],
+    ['create-secrets', {}, { auth: Auth.fromSecret('other') }],
     ['expand-volumes', {}, claim({ size: '20Gi' })],
     ['stop-newer-commands', {}, { engine: Engine.redis('8.0') }],
     ['check-memory', {}, { maxmemory: '100Mi' }],
@@ -348,6 +348,7 @@ test('every row runs on servers, or checked here', () => {
     'selector',
     'kind',
     'missing-members',
+    'memory-above-limit',
     'combined',
     'password-reuse',
     'stop-deletes-volumes',
@@ -361,7 +362,7 @@ test.each([
   { kind: 'Redis', topology: sentinel },
   { kind: 'RedisCluster', topology: cluster },
 ])('every step that a row of $kind names exists', ({ topology }) => {
-  const known = listSteps(topology).map(([id]) => id);
+  const known = listSteps(topology).map(({ id }) => id);
   const named = listRows(topology).flatMap(({ steps = [] }) => steps);
   expect(named.filter((id) => !known.includes(id))).toEqual([]);
 });
@@ -374,8 +375,8 @@ test('the steps of several rows run in one order, with one apply', () => {
   expect(steps.map(({ id }) => id)).toEqual([
     'create-secrets',
     'expand-volumes',
-    'orphan-pods',
     'delete-jobs',
+    'orphan-pods',
     'apply',
     'restart-all',
     'update-clients',

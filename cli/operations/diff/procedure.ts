@@ -1,0 +1,47 @@
+// The steps that `diff` prints for a release, with the files that they apply.
+
+import type { ApplyAction, Place, Plan, Step } from '../../changes';
+import { type KubeObject, SERVER_SIDE } from '../../kube';
+import { formatApplyOthers, formatKubectlApply, type Scope } from '../../manifests';
+import type { RenderedRelease } from '../../release';
+
+/** The steps of one release, or of several in one namespace that share a plain apply. */
+export interface Procedure {
+  readonly releases: readonly RenderedRelease[];
+  readonly steps: readonly Step[];
+  /** Undefined if no command applies the release without reaching another namespace. */
+  readonly scope?: Scope;
+  /** Undefined unless the steps are those of one installed release. */
+  readonly plan?: Plan;
+  /** The files with the objects of its `apply-own` actions. */
+  readonly ownFiles: readonly OwnFile[];
+}
+
+/** A file with objects of the user. */
+interface OwnFile {
+  readonly path: string;
+  readonly objects: readonly KubeObject[];
+  /** Undefined unless they are all in the namespace of a release that changes. */
+  readonly home?: RenderedRelease;
+}
+
+export const listOwnObjects = (steps: readonly Step[]): KubeObject[] =>
+  steps
+    .flatMap(({ actions }) => actions)
+    .flatMap((action) => (action.kind === 'apply-own' ? action.objects : []));
+
+export function toPlace(
+  { releases: [release], scope, ownFiles }: Procedure,
+  { isScript = false } = {},
+): Place {
+  const { name, namespace } = release;
+  function formatApply(action: ApplyAction): string[] {
+    if (action.kind === 'apply-own')
+      return ownFiles
+        .filter(({ objects }) => objects.some((object) => action.objects.includes(object)))
+        .map(({ path, home }) => formatApplyOthers(path, home?.namespace, { isScript }));
+    const flags = action.serverSide ? SERVER_SIDE : [];
+    return scope ? [formatKubectlApply(scope, namespace, { flags, isScript })] : [];
+  }
+  return { name, namespace, isScript, formatApply };
+}

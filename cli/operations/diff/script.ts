@@ -1,0 +1,117 @@
+// Formats the steps of `diff` as a shell script, for a pull request to show and for CI to run.
+
+import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
+import {
+  defineKube,
+  formatCommands,
+  listFunctions,
+  listTexts,
+  prerequisite,
+  type Step,
+} from '../../changes';
+import { commandLine, quoteForShell } from '../../command-lines';
+import { CommandError, NeedsAttentionError } from '../../errors';
+import { wrapped } from '../../layout';
+import { formatKubectlApply, type Manifests } from '../../manifests';
+import { printable } from '../../untrusted-text';
+import type { Comparison } from './compare';
+import { type Procedure, toPlace } from './procedure';
+import { listProcedures } from './procedures';
+import { formatSummary } from './text';
+
+const USAGE = `Run this where diff ran, with the same manifests: sh SCRIPT [STEP...]
+It skips the steps whose numbers you give it, and stops with exit code 2 before any other step \
+that is up to you. After a failure or an interruption, run it again.`;
+
+const FRAME = `set -eu
+done_steps=" $* "
+
+# step NUMBER TEXT: false if you have done that step.
+step() {
+  case $done_steps in *" $1 "*) return 1 ;; esac
+  current=$1
+  printf '\\nStep %s: %s\\n' "$1" "$2"
+}
+
+# up_to_you NUMBER TEXT
+up_to_you() {
+  step "$@" || return 0
+  echo "That is up to you. Then run: sh $0$done_steps$1"
+  trap - EXIT
+  exit 2
+}
+
+report_failure() {
+  echo "Step \${current-0} did not finish. To go on, fix the cause, and run this script again." >&2
+  echo 'To go back, run the script from: cdk8s-redis-ha diff --script PREVIOUS_FILE' >&2
+  exit 1
+}
+trap report_failure EXIT`;
+
+const comment = (text: string): string =>
+  wrapped(text.split('\n').map(printable).join('\n'), 100, '# ').replaceAll(/ +$/gm, '');
+
+/** @throws CommandError if no script can make the change */
+export function formatScript(comparison: Comparison, input: Manifests): string {
+  if (input.isReleaseFile || input.path === '-')
+    throw new CommandError(
+      'a script passes the manifests to kubectl, so they must be in a file or a directory; save ' +
+        'the output of synth, and specify that',
+    );
+  const summary = formatSummary(comparison, input);
+  if (comparison.findings.some(({ kind }) => kind === 'impossible'))
+    throw new NeedsAttentionError(`no script can make this change.\n\n${summary}`);
+  const warnings = listTexts(comparison.findings, 'warning').map((text) =>
+    prerequisite(`Read this warning: ${text}`),
+  );
+  const { procedures } = listProcedures(comparison, input);
+  const blocks: string[] = [];
+  let number = 0;
+  for (const procedure of procedures) {
+    blocks.push(defineKube(procedure.releases[0].namespace));
+    for (const step of number === 0 ? [...warnings, ...procedure.steps] : procedure.steps)
+      blocks.push(formatStep(step, ++number, procedure));
+  }
+  const head = `#!/bin/sh\n# shellcheck disable=SC2016\n${comment(`${summary}\n\n${USAGE}`)}`;
+  const main = ['main() {', ...indent(blocks.join('\n\n').split('\n')), '  trap - EXIT', '}'];
+  return `${[head, main.join('\n'), ...listFunctions(blocks), FRAME, 'main'].join('\n\n')}\n`;
+}
+
+const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);
+
+function formatStep(step: Step, number: number, procedure: Procedure): string {
+  const { scope, releases } = procedure;
+  if (scope === undefined && step.id === 'apply')
+    throw new CommandError(
+      `kubectl would also apply another release with the name of ${releases[0].title}; put each ` +
+        'namespace in its own file, such as with one cdk8s chart each',
+    );
+  const commands = formatCommands(step, toPlace(procedure, { isScript: true }));
+  const text = step.text.replaceAll('\n', ' ');
+  const instruction = quoteForShell([text, ...commands].join(' '));
+  if (step.phase === 'afterward') return `printf '\\nStill to do: %s\\n' ${instruction}`;
+  if (step.isManual) return `up_to_you ${number} ${instruction}`;
+  const condition = formatCondition(step, procedure);
+  const test = [`step ${number} ${quoteForShell(text)}`, ...condition].join(' &&\n  ');
+  return [`if ${test}; then`, ...indent(commands), 'fi'].join('\n');
+}
+
+/** Empty for a step that can always run again. */
+function formatCondition({ onlyIf }: Step, { releases: [release], scope }: Procedure): string[] {
+  const { namespace, group, groups, statefulSet } = release;
+  const names = groups.map((each) => each.group);
+  switch (onlyIf) {
+    case undefined:
+      return [];
+    case 'apply-is-refused':
+      return scope ? [`is_refused ${formatKubectlApply(scope, namespace)}`] : [];
+    case 'not-applied': {
+      const descriptor = statefulSet.spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION];
+      return [commandLine('lacks_descriptor', group, descriptor ?? '')];
+    }
+    case 'pods-are-outdated':
+      return [commandLine('has_outdated_pods', ...names)];
+    case 'at-rest':
+      return [commandLine('is_at_rest', ...names)];
+  }
+}

@@ -1,0 +1,137 @@
+// The script of `diff --script` in real shells, with a kubectl that only records its calls.
+// test/e2e/steps.test.ts runs it on a cluster.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Chart } from 'cdk8s';
+import { run } from '../../../cli';
+import { Auth, BackupStore, Engine, Redis, type RedisProps, RedisStorage } from '../../../lib';
+import { addWeb, synthesize } from '../../support/cli/apps';
+
+const folder = mkdtempSync(join(tmpdir(), 'diff-script-'));
+const at = (name: string) => join(folder, name);
+
+interface Revision extends RedisProps {
+  readonly user?: string;
+}
+
+const render = ({ user, ...props }: Revision) =>
+  synthesize((app) => {
+    const chart = new Chart(app, 'shop', { namespace: 'shop' });
+    new Redis(chart, 'redis', props).connect(addWeb(chart), { user });
+  });
+
+async function writeScript(from: Revision, to: Revision): Promise<void> {
+  const { output = '', code = 0 } = await run(['diff', '--script', render(from), render(to)]);
+  expect(code).toBe(0);
+  writeFileSync(at('steps.sh'), output);
+}
+
+/** @param answers the branches of a `case` over kubectl's arguments */
+function runScript(shell: string, answers = '', ...steps: string[]) {
+  const kubectl = `#!/bin/sh\necho "$*" >> ${at('calls')}\ncase $* in ${answers} esac\n`;
+  writeFileSync(at('kubectl'), kubectl, { mode: 0o755 });
+  writeFileSync(at('calls'), '');
+  const env = { PATH: `${folder}:${process.env.PATH}` };
+  const [program, ...args] = [...shell.split(' '), 'steps.sh', ...steps];
+  const { status, stdout, stderr } = spawnSync(program, args, {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+    timeout: 8000,
+  });
+  const calls = readFileSync(at('calls'), 'utf8');
+  return {
+    status,
+    stdout,
+    stderr,
+    calls,
+    changes: calls.match(/\b(apply|delete|scale|patch|create) .*/g) ?? [],
+  };
+}
+
+const WITH_USER = {
+  auth: Auth.fromSecret('redis', { users: [{ name: 'a', keys: ['*'] }] }),
+  user: 'a',
+};
+const inClass = (storageClassName: string) => ({
+  storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', storageClassName }),
+});
+const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
+
+test.each<[Revision, Revision]>([
+  [{}, { ...WITH_USER, ...inClass('fast') }],
+  [{ ...WITH_USER, members: 5 }, {}],
+  [
+    { engine: Engine.redis('7.2'), backup },
+    { auth: Auth.fromSecret('other'), masterName: 'x', backup },
+  ],
+])('shellcheck accepts the script (%#)', async (from, to) => {
+  await writeScript(from, to);
+  const { stdout, status } = spawnSync('shellcheck', [at('steps.sh')], { encoding: 'utf8' });
+  expect({ stdout, status }).toEqual({ stdout: '', status: 0 });
+});
+
+describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
+  test('a login exists before its application moves to it, and no argument has its password', async () => {
+    await writeScript({}, WITH_USER);
+    const { status, changes, calls } = runScript(shell, `*'create -f'*) cat > ${at('secret')} ;;`);
+    expect([status, ...changes]).toEqual([
+      0,
+      'create -f -',
+      expect.stringContaining('-l cdk8s-redis-ha/release=redis'),
+      expect.stringContaining('-l !cdk8s-redis-ha/release'),
+      expect.stringContaining('delete configmap'),
+    ]);
+    const password = JSON.parse(readFileSync(at('secret'), 'utf8')).data['a-password'];
+    expect(atob(password)).toMatch(/^[0-9a-f]{48}$/);
+    expect(calls).not.toContain(password);
+  });
+
+  test('a login stays while an old pod of its application is stopping', async () => {
+    await writeScript(WITH_USER, {});
+    const { changes } = runScript(shell, '*deletionTimestamp*) kill $PPID ;;');
+    expect(changes).toEqual([expect.stringContaining('-l !cdk8s-redis-ha/release')]);
+  });
+
+  test('it stops at the first failure, also of a check for whether a step is due', async () => {
+    await writeScript({ members: 5 }, {});
+    const { status, changes, stderr } = runScript(shell, '*descriptor*) exit 1 ;;');
+    expect([status, ...changes]).toEqual([1, expect.stringContaining('-l !cdk8s-redis-ha')]);
+    expect(stderr).toContain('PREVIOUS_FILE');
+  });
+
+  test('it stops before a step that is up to the user, until it is told', async () => {
+    await writeScript({}, { redisConfig: { databases: 4 } });
+    expect(runScript(shell)).toMatchObject({ status: 2, calls: '' });
+    expect(runScript(shell, '', '1')).toMatchObject({ status: 2, calls: '' });
+    expect(runScript(shell, '', '1', '2').status).toBe(0);
+  });
+
+  test('a stale count of ready members deletes no volume', async () => {
+    await writeScript({}, inClass('fast'));
+    const answers = `*eplicas*) printf 3 ;; *observedGeneration*) printf 1/a ;; *generation*) printf 1 ;;
+      *pvc/*storageClassName*) printf old ;; *pod/redis-0*Ready*) printf True/a ;;`;
+    const { changes, calls } = runScript(shell, answers);
+    expect(calls).toContain('pod/redis-1');
+    expect(changes.filter((line) => /^delete (pvc|pod)/.test(line))).toEqual([]);
+  }, 30_000);
+
+  test('text from the manifests stays text', async () => {
+    rmSync(at('hostile'), { force: true });
+    const annotations = { note: "a'\ntouch hostile\n$(touch hostile) `touch hostile`" };
+    await writeScript(
+      {},
+      { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', annotations }) },
+    );
+    expect(runScript(shell).calls).toContain('touch hostile');
+    expect(() => readFileSync(at('hostile'))).toThrow();
+  });
+});
+
+test('a change that is not possible gets no script', async () => {
+  const result = await run(['diff', '--script', render({}), render({ members: 1 })]);
+  expect(result).toEqual({ code: 2, stderr: expect.any(String) });
+});

@@ -1,0 +1,3 @@
+import { describeSentinelTables } from '../../support/e2e/change-rows';
+
+describeSentinelTables({ tool: 'apply', kills: true });
