@@ -2,6 +2,7 @@
 // workloads and for the objects that it no longer has. `diff` prints this, and `apply` runs it.
 
 import { difference, intersection } from 'es-toolkit/array';
+import { guide } from '../command-lines';
 import {
   filterDeclared,
   findByName,
@@ -10,15 +11,17 @@ import {
   isSameRelease,
   type KubeObject,
   objectReference,
+  qualifiedTitle,
   subtractObjects,
 } from '../kube';
-import type { RenderedRelease } from '../release';
+import { BROKEN_URL_PAGE, type RenderedRelease } from '../release';
 import { type Action, type Change, replacesPods, selectTopology } from '../topology';
 import { type Client, orderClients } from './client-steps';
 import { type Plan, splitByGroup } from './plan';
 import { deleteActions, type Phase, type Step } from './steps';
 import { stopsAll } from './table';
 import { listDeletions } from './verdict';
+import { listLostUrls } from './workloads';
 
 export interface Schedule {
   readonly steps: readonly Step[];
@@ -49,6 +52,7 @@ export function scheduleSteps({ release, steps, plan, clients, leftovers }: Work
   return {
     steps: [
       ...losses.map((loss) => prerequisite(`Check that you accept this loss: ${loss}.`)),
+      ...clients.flatMap(describeLostUrls).map(prerequisite),
       ...inPhase('prepare'),
       ...reconnect.before,
       ...(plan ? availabilitySteps(plan) : []),
@@ -66,6 +70,14 @@ export function scheduleSteps({ release, steps, plan, clients, leftovers }: Work
     lockedOut: reconnect.lockedOut,
   };
 }
+
+/** A library upgrade or a first password takes the URL away, without an edit of the workload. */
+const describeLostUrls = ({ workload }: Client): string[] =>
+  listLostUrls(workload).map(
+    (url) =>
+      `Check that ${qualifiedTitle(workload.after)} does not read ${url}, which it loses. To keep ` +
+      `it, pass url: true to connect(). See ${guide(BROKEN_URL_PAGE)}.`,
+  );
 
 function availabilitySteps({ change }: Plan): Step[] {
   const rolls = (group: Change) =>

@@ -51,10 +51,7 @@ export function addApply(parent: Parent, run: Runner): void {
     .usage('[options] <file>')
     .argument('[file]', 'a release file, manifests from synth or cdk8s, or a directory of either')
     .option('--create-namespace', 'create a missing namespace (not implied by --yes)')
-    .option(
-      '--checked',
-      'confirm that you have done the steps that the preview marks "Up to you", or that no workload needs a REDIS_URL that it loses',
-    )
+    .option('--checked', 'confirm that you have done the steps that the preview marks "Up to you"')
     .option(
       '--timeout <seconds>',
       `give up after this long without progress (default: ${TIMEOUT_SECONDS})`,
@@ -79,7 +76,7 @@ export function addApply(parent: Parent, run: Runner): void {
           throw new CommandError(
             'apply needs one file or directory; init writes a release file to start with',
           );
-        const targets = await readTargets(files[0], options, session);
+        const targets = await readTargets(files[0], options.force === true, session);
         return applyAll(targets, options, session);
       }),
     );

@@ -1,6 +1,6 @@
 // Reads the releases that `apply` is to install.
 
-import { filterUnapplied, listClients, listLostUrls } from '../../changes';
+import { filterUnapplied, listClients } from '../../changes';
 import { guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
@@ -13,7 +13,7 @@ import {
 import { type Manifests, readManifests } from '../../manifests';
 import { BROKEN_URL_PAGE, listReleases, type RenderedRelease, readBrokenUrls } from '../../release';
 import type { Session } from '../../session';
-import { type Client, findClients } from './clients';
+import { findClients } from './clients';
 import {
   findCreatableObjects,
   listUnmetNeeds,
@@ -36,17 +36,10 @@ export interface Targets {
   readonly remaining: readonly string[];
 }
 
-/** The flags that let an apply go on despite a workload's URL. */
-interface UrlOptions {
-  /** Although a password would break it, or the workload would lose it. */
-  readonly force?: boolean;
-  /** Although the workload would lose it. */
-  readonly checked?: boolean;
-}
-
+/** @param force whether to go on although a workload would get a broken URL */
 export async function readTargets(
   file: string,
-  { force, checked }: UrlOptions,
+  force: boolean,
   { kubectl, terminal }: Session,
 ): Promise<Targets> {
   const { namespace } = await kubectl.target();
@@ -57,7 +50,6 @@ export async function readTargets(
   if (!force) await checkUrls(kubectl, input);
   const creatable = await findCreatableObjects(kubectl, input.others, releases);
   const clients = await findClients(kubectl, input, releases);
-  if (!force && !checked) checkKeepUrls(clients);
   const handled = [...creatable, ...clients.flatMap(({ objects }) => objects)];
   const others = subtractObjects(input.others, handled);
   for (const release of releases) await checkSkippedObjects(kubectl, input, others, release);
@@ -80,18 +72,6 @@ async function checkUrls(kubectl: Kubectl, input: Manifests): Promise<void> {
   if (brokenUrl === undefined) return;
   throw new NeedsAttentionError(
     `nothing was changed, because ${brokenUrl}. See ${guide(BROKEN_URL_PAGE)}`,
-  );
-}
-
-/** A library upgrade or a first password takes the URL away, without an edit of the workload. */
-function checkKeepUrls(clients: readonly Client[]): void {
-  const losses = clients.flatMap(({ workload }) =>
-    listLostUrls(workload).map((url) => `${qualifiedTitle(workload.after)} would lose ${url}`),
-  );
-  if (losses.length === 0) return;
-  throw new NeedsAttentionError(
-    `nothing was changed, because ${losses.join(', and ')}. To keep the URL, pass url: true to ` +
-      `connect(). If nothing reads it, add --checked. See ${guide(BROKEN_URL_PAGE)}`,
   );
 }
 
