@@ -361,7 +361,7 @@ export const SCENARIOS: readonly Scenario[] = [
         rows: ['persistence-off'],
         to: { redisConfig: { appendonly: 'no' } },
         check: async ({ controller, call }) => {
-          await controller.kubectl('delete', 'pods');
+          await controller.kubectl('delete', 'pods', '--grace-period=1');
           expect(await call('DBSIZE')).toBe(0);
         },
       },
