@@ -40,7 +40,8 @@ interface Manifest {
 function omitScriptFiles(manifest: Manifest): Manifest {
   if (manifest.metadata?.labels?.[RELEASE_LABEL] === undefined) return manifest;
   const files = Object.entries(manifest.data ?? {});
-  const isOmitted = ([name, text]: [string, string]) => name === 'README' || isLibraryScript(text);
+  const isOmitted = ([name, text]: [string, string]) =>
+    name === 'README' || isLibraryScript(name, text);
   const omitted = files.filter(isOmitted);
   if (omitted.length === 0) return manifest;
   const kept = Object.fromEntries(files.filter((file) => !isOmitted(file)));

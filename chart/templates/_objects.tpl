@@ -193,10 +193,14 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
     {{ .tls.authority.kind }}KeyRef: {{ pick .tls.authority "name" "key" | toJson }}
 {{- end }}
 
-{{/* Takes (dict settings configMap). */}}
+{{/* Takes (dict settings configMaps). */}}
 {{- define "redisha.jobVolumes" -}}
 - name: config
-  configMap: { name: {{ .configMap }} }
+  projected:
+    sources:
+      {{- range .configMaps }}
+      - configMap: { name: {{ . }} }
+      {{- end }}
 - name: run
   emptyDir: { medium: Memory, sizeLimit: 1Mi }
 {{- with .settings.auth.own }}
@@ -207,11 +211,12 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- end }}
 {{- end }}
 
-{{/* The data of a Job's ConfigMap. Takes (dict root memberFiles scripts). */}}
+{{/* The files of a Job, as JSON. Takes (dict root memberFiles scripts). */}}
 {{- define "redisha.jobFiles" }}
 {{- $files := dict }}
+{{- $ofMembers := merge dict .root.settings.files.settings .root.settings.files.scripts }}
 {{- range concat (list "library.sh" "group.sh" "topology.sh" "timing.sh" "release.env") .memberFiles }}
-  {{- $_ := set $files . (get $.root.settings.files .) }}
+  {{- $_ := set $files . (get $ofMembers .) }}
 {{- end }}
 {{- /* A Job talks to a server in another pod, and needs helpers that one server does not carry. */}}
 {{- if not .root.settings.hasReplicas }}
@@ -221,7 +226,7 @@ $({{ upper . | replace "-" "_" }}_SERVICE_HOST)
 {{- range append .scripts "job.sh" }}
   {{- $_ := set $files . ($.root.Files.Get (print "files/jobs/" .)) }}
 {{- end }}
-{{- include "redisha.fileData" $files }}
+{{- toJson $files }}
 {{- end }}
 
 {{/* Takes a map of texts. `toYaml` would drop the last one's final line break. */}}

@@ -2,7 +2,7 @@
 {{- with .settings }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "redisha.metadata" (dict "settings" . "name" .configMap "component" "database" "own" (include "redisha.gitOpsAnnotations" . | fromYaml)) | nindent 2 }}
+metadata: {{- include "redisha.metadata" (dict "settings" . "name" .configMap.settings "component" "database" "own" (include "redisha.gitOpsAnnotations" . | fromYaml)) | nindent 2 }}
 immutable: true
-data: {{- include "redisha.fileData" .files | indent 2 }}
+data: {{- include "redisha.fileData" .files.settings | indent 2 }}
 {{- end }}

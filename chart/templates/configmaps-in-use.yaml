@@ -7,11 +7,13 @@ again after its node restarts. They stay in the release until an upgrade finds n
 {{- $names := list }}
 {{- range (lookup "v1" "Pod" .namespace "").items }}
   {{- range .spec.volumes }}
-    {{- $name := (.configMap).name | default "" }}
-    {{- if regexMatch (printf "^%s-(config|proxy)-[0-9a-f]{8}$" $s.name) $name }}{{ $names = append $names $name }}{{ end }}
+    {{- range $source := (.projected).sources | default (list .) }}
+      {{- $name := ($source.configMap).name | default "" }}
+      {{- if regexMatch (printf "^%s-(config|scripts|proxy)-[0-9a-f]{8}$" $s.name) $name }}{{ $names = append $names $name }}{{ end }}
+    {{- end }}
   {{- end }}
 {{- end }}
-{{- range without (uniq $names) .configMap .proxyConfigMap }}
+{{- range without (uniq $names) .configMap.settings .configMap.scripts .proxyConfigMap }}
 {{- $old := lookup "v1" "ConfigMap" $s.namespace . }}
 {{- if include "redisha.owns" (dict "root" $ "object" $old) }}
 ---

@@ -140,9 +140,11 @@ spec:
         {{- end }}
       volumes:
         - name: config
-          configMap:
-            name: {{ .configMap }}
+          projected:
             defaultMode: 365 # 0555
+            sources:
+              - configMap: { name: {{ .configMap.scripts }} }
+              - configMap: { name: {{ .configMap.settings }} }
         - name: run
           emptyDir: { medium: Memory, sizeLimit: 1Mi }
         {{- with .storage.emptyDir }}

@@ -1,10 +1,19 @@
 // Describes what an apply does to each object, whether or not the change is safe.
 
-import { sortBy } from 'es-toolkit/array';
+import { sortBy, uniq } from 'es-toolkit/array';
 import { isPlainObject } from 'es-toolkit/predicate';
 import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1';
 import { COMPONENT_LABEL, DESCRIPTOR_ANNOTATION, RELEASE_LABEL } from '../../lib/internal';
-import { isHashedConfigMap, type KubeObject, objectTitle, type Pair } from '../kube';
+import {
+  findPodSpec,
+  isHashedConfigMap,
+  isSameRelease,
+  type KubeObject,
+  objectTitle,
+  type Pair,
+  pairObjects,
+} from '../kube';
+import { findConfigFiles } from '../release';
 import { describeFileChanges } from './config-files';
 import { type Detail, type Difference, describeDifference, differences } from './differences';
 import { immutableChanges, pickFields, withImmutableFields } from './immutable';
@@ -26,16 +35,21 @@ const DERIVED_FIELDS = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATIO
 const isDerived = ({ field }: Detail) => DERIVED_FIELDS.some((name) => field.endsWith(name));
 
 /** One effect for each object that changes. */
-export function listEffects(pairs: readonly Pair[]): Effect[] {
-  return pairs.flatMap((pair) => {
+export function listEffects(
+  oldObjects: readonly KubeObject[],
+  newObjects: readonly KubeObject[],
+): Effect[] {
+  return pairObjects(oldObjects, newObjects).flatMap((pair) => {
     const { before, after } = pair;
     const mutableChanges = differences(
       comparedFields(before),
       comparedFields(withImmutableFields(after, before)),
     );
-    const fields = [...immutableChanges(pair), ...mutableChanges].flatMap((change) =>
-      describeFieldChange(change, pairs),
-    );
+    const changes = [...immutableChanges(pair), ...mutableChanges];
+    const mounted = changes.some(({ path }) => CONFIG_SOURCES.test(path))
+      ? describeFileChanges(findHashedFiles(before, oldObjects), findHashedFiles(after, newObjects))
+      : [];
+    const fields = describeFieldChanges(changes, mounted);
     // A ConfigMap with a hash in its name is reported with the pods that mount it, and not here.
     const files = isHashedConfigMap(after) ? [] : describeConfigMap(pair);
     const all = [...fields, ...files];
@@ -45,23 +59,27 @@ export function listEffects(pairs: readonly Pair[]): Effect[] {
   });
 }
 
+/** The path of a difference in which ConfigMaps a pod mounts for its settings and scripts. */
+const CONFIG_SOURCES = /\.volumes\.config\.(configMap(\.name)?|projected(\.sources)?)$/;
+
 /**
  * A ConfigMap's name ends with a hash of its files, so a new setting shows as
  * `redis-config-1a2b3c4d -> redis-config-5e6f7a8b`. This shows the changed files instead.
  */
-function describeFieldChange(change: Difference, pairs: readonly Pair[]): Detail[] {
-  const configMap = findRenamedConfigMap(change, pairs);
-  const fileChanges = configMap ? describeConfigMap(configMap) : [];
-  return fileChanges.length > 0 ? fileChanges : [describeDifference(change)];
+function describeFieldChanges(changes: readonly Difference[], mounted: Detail[]): Detail[] {
+  const details = changes.flatMap((change) =>
+    CONFIG_SOURCES.test(change.path) && mounted.length > 0 ? mounted : [describeDifference(change)],
+  );
+  // From one ConfigMap to two, both `configMap` and `projected` differ.
+  return uniq(details);
 }
 
-/** The old and the new ConfigMap, if the difference is in the name of one that a pod mounts. */
-function findRenamedConfigMap(change: Difference, pairs: readonly Pair[]): Pair | undefined {
-  if (!change.path.endsWith('.configMap.name')) return undefined;
-  return pairs.find(
-    ({ before, after }) =>
-      before.metadata.name === change.before && after.metadata.name === change.after,
+/** The files that a workload's pods get from ConfigMaps with a hash in their names. */
+function findHashedFiles(workload: KubeObject, objects: readonly KubeObject[]) {
+  const configMaps = objects.filter(
+    (object) => isHashedConfigMap(object) && isSameRelease(object, workload),
   );
+  return findConfigFiles(findPodSpec(workload), configMaps);
 }
 
 function describeConfigMap({ before, after }: Pair): Detail[] {

@@ -103,7 +103,7 @@ function listEntrances({ spec: { type, ports = [] } }: Service): string[] {
 }
 
 const readUsers = ({ pod, objects }: RenderedRelease) =>
-  parseUsers(findConfigFiles(pod, objects)?.['users.acl']);
+  parseUsers(findConfigFiles(pod, objects)['users.acl']);
 
 function findLostUsers({ before, after, topology }: Change): string[] {
   const losesSharedLogin = before.descriptor.auth !== 'users' && after.descriptor.auth === 'users';

@@ -113,7 +113,7 @@ export function compare(installed: readonly KubeObject[], after: readonly KubeOb
   const plans = planReleases(withDeletedConfigMaps(managed, after), after);
   return {
     plans,
-    effects: listEffects(pairObjects(managed, after)),
+    effects: listEffects(managed, after),
     added: subtractObjects(after, before),
     takenOver: pairObjects(foreign, after).map((pair) => pair.after),
     leftBehind: subtractObjects(managed, after),

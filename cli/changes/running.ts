@@ -15,6 +15,7 @@ import {
   isUpdating,
   type Kubectl,
   type KubeObject,
+  mountedConfigMapNames,
   objectNames,
   type Pod,
   type PodTemplate,
@@ -27,7 +28,6 @@ import {
 import { mapFewAtATime } from '../lists';
 import {
   findConfigFiles,
-  findConfigMapName,
   hasEmptyDir,
   Member,
   type RenderedRelease,
@@ -100,8 +100,9 @@ async function readGroupStates(
  * @throws CommandError if the ConfigMap of running members is neither installed nor in the new file
  */
 function checkHasSettings({ before }: Change): void {
-  const name = findConfigMapName(before.pod);
-  if (name === undefined || findConfigFiles(before.pod, before.objects)) return;
+  // The settings come after the scripts, which no verdict depends on.
+  const name = mountedConfigMapNames(before.pod).at(-1);
+  if (name === undefined || 'redis.conf' in findConfigFiles(before.pod, before.objects)) return;
   throw new NeedsAttentionError(
     `the ConfigMap ${printable(name)} is missing, so the running settings of ${before.title} are unknown. ` +
       'First apply the version that is running, which brings it back: see ' +

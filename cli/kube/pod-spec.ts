@@ -1,6 +1,6 @@
 // Finds a pod spec, and its containers.
 
-import { secretUses } from '../../lib/internal';
+import { configMapUses, secretUses } from '../../lib/internal';
 import type { Container, KubeObject, PodSpec } from './objects';
 
 export { configMapUses, type ObjectUse, secretUses } from '../../lib/internal';
@@ -23,6 +23,15 @@ export function findPodSpec(object: { kind: string; spec?: unknown }): PodSpec |
   const jobSpec = spec?.jobTemplate?.spec;
   if (jobSpec) return jobSpec.template?.spec;
   return spec?.template?.spec;
+}
+
+/**
+ * The ConfigMaps with the scripts and the settings of a release's pod. The volume of a proxy, or of
+ * a release from an earlier version, has only one.
+ */
+export function mountedConfigMapNames(spec: PodSpec | undefined): string[] {
+  const volumes = spec?.volumes?.filter(({ name }) => name === 'config');
+  return configMapUses({ volumes }).map(({ name }) => name);
 }
 
 /** The names of the Secrets that a pod or a workload uses. */

@@ -10,6 +10,7 @@ import {
   findPodSpec,
   isHashedConfigMap,
   type KubeObject,
+  mountedConfigMapNames,
   qualifiedTitle,
   qualify,
 } from '../kube';
@@ -31,10 +32,9 @@ export function checkNewConfigMaps(path: string, manifests: readonly KubeObject[
 export function findMissingConfigMap(manifests: readonly KubeObject[]): string | undefined {
   const declared = new Set(filterKind(manifests, 'ConfigMap').map(qualifiedTitle));
   for (const workload of manifests) {
-    const name = findPodSpec(workload)?.volumes?.find((volume) => volume.name === 'config')
-      ?.configMap?.name;
-    if (name === undefined) continue;
-    if (!declared.has(qualify(`ConfigMap ${name}`, workload))) return printable(name);
+    for (const name of mountedConfigMapNames(findPodSpec(workload))) {
+      if (!declared.has(qualify(`ConfigMap ${name}`, workload))) return printable(name);
+    }
   }
   return undefined;
 }

@@ -60,13 +60,13 @@ export function checkNotLive(path: string, objects: readonly KubeObject[]): void
 /**
  * `kubectl get all` leaves out ConfigMaps, and without its own a release seems to have no settings.
  *
- * @throws CommandError if the old manifests lack the ConfigMap that their members mount
+ * @throws CommandError if the old manifests lack a ConfigMap that their members mount
  */
 export function checkHasConfigMaps(path: string, manifests: readonly KubeObject[]): void {
   const missing = findMissingConfigMap(manifests);
   if (missing === undefined) return;
   throw new CommandError(
-    `${path} lacks the ConfigMap ${missing}, which has the old settings; to compare with the ` +
+    `${path} lacks the ConfigMap ${missing}, which the old pods mount; to compare with the ` +
       'cluster, give diff only the new file',
   );
 }

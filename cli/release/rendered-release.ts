@@ -10,6 +10,7 @@ import {
   firstStatefulSets,
   isSameRelease,
   type KubeObject,
+  mountedConfigMapNames,
   type ObjectUse,
   type Pod,
   type PodSpec,
@@ -65,11 +66,14 @@ export function mayHaveDataOnEmptyDir(pod: Pod): boolean {
   return server !== undefined && server.restartCount > 0 && !hasClaim;
 }
 
-export const findConfigMapName = (pod: PodSpec) => findVolume(pod, 'config')?.configMap?.name;
-
-/** The files in a member's ConfigMap; undefined if that is not among the objects. */
-export function findConfigFiles(pod: PodSpec, objects: readonly KubeObject[]) {
-  return findByName(filterKind(objects, 'ConfigMap'), findConfigMapName(pod))?.data;
+/** The files that a pod gets from those of its ConfigMaps that are among the objects. */
+export function findConfigFiles(
+  pod: PodSpec | undefined,
+  objects: readonly KubeObject[],
+): { readonly [name: string]: string | undefined } {
+  const configMaps = filterKind(objects, 'ConfigMap');
+  const sources = mountedConfigMapNames(pod).map((name) => findByName(configMaps, name)?.data);
+  return Object.assign({}, ...sources);
 }
 
 /**
@@ -128,7 +132,7 @@ export class RenderedRelease {
     this.members = this.descriptor.group.members;
     this.objects = allObjects.filter((object) => isSameRelease(object, statefulSet));
     this.pod = statefulSet.spec.template.spec;
-    this.conf = new Conf(findConfigFiles(this.pod, this.objects)?.['redis.conf']);
+    this.conf = new Conf(findConfigFiles(this.pod, this.objects)['redis.conf']);
   }
 
   /** For example `redis in shop`. */

@@ -12,7 +12,7 @@ const FILES = ['backup.sh', 'server.sh', 'upload.sh', 'expired.awk', 'store.sh']
 export interface Archiver {
   /** The contents of the script and of the files that it needs, by name. The script comes first. */
   readonly files: StringMap;
-  /** The files that the script needs from the members' ConfigMap. */
+  /** The files that the script needs from the members' ConfigMaps. */
   readonly memberFiles: string[];
   /** Extra environment variables for the script. */
   readonly env: k8s.EnvVar[];

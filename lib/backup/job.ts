@@ -1,5 +1,5 @@
-// What all of a release's Jobs have in common: a ConfigMap of scripts, a NetworkPolicy, and a pod
-// that runs one script in the members' image.
+// What all of a release's Jobs have in common: two ConfigMaps, a NetworkPolicy, and a pod that
+// runs one script in the members' image.
 
 import type { ApiObjectProps } from 'cdk8s';
 import {
@@ -14,6 +14,7 @@ import {
 } from '../core';
 import { type JobTraffic, jobNetworkPolicy, type NetworkSettings } from '../network';
 import {
+  type ConfigMapPair,
   containerSecurityContext,
   identityEnv,
   LIBRARY_FILES,
@@ -26,13 +27,14 @@ import {
   type SecuritySettings,
   scriptMounts,
   scriptVolumes,
+  splitFiles,
   withVeleroExclusion,
 } from '../server';
 import type { RedisJobProps } from './job-props';
 
 /** The manifests of one Job. */
 export interface JobManifests {
-  readonly configMap: ApiObjectProps;
+  readonly configMaps: ConfigMapPair<ApiObjectProps>;
   readonly networkPolicy?: ApiObjectProps;
   /** The Service of a Job that the members connect to. */
   readonly service?: ApiObjectProps;
@@ -80,7 +82,7 @@ export interface JobTemplate {
    */
   readonly fileContents?: StringMap;
   /**
-   * The files to copy from the members' ConfigMap, besides LIBRARY_FILES, which every Job gets.
+   * The files to copy from the members' ConfigMaps, besides LIBRARY_FILES, which every Job gets.
    *
    * @default - none
    */
@@ -127,13 +129,13 @@ export function jobManifests(
   const podLabels = jobLabels(release, shared.group, job.component);
   const releaseMetadata = release.metadata(name);
   const metadata = { ...releaseMetadata, labels: { ...releaseMetadata.labels, ...podLabels } };
-  const configMap = k8s.KubeConfigMap.manifest({
-    metadata: {
-      ...metadata,
-      annotations: { ...metadata.annotations, ...DISABLE_FLUX_SUBSTITUTION },
-    },
-    data: configMapData(shared, job),
-  });
+  // These names have no hash, because the pod template of a Job that exists cannot change.
+  const configMapNames = { settings: name, scripts: `${name}-scripts` };
+  const files = splitFiles(jobFiles(shared, job));
+  const configMaps = {
+    settings: jobConfigMap({ ...metadata, name: configMapNames.settings }, files.settings),
+    scripts: jobConfigMap({ ...metadata, name: configMapNames.scripts }, files.scripts),
+  };
   const networkPolicy = jobNetworkPolicy(
     shared.group,
     shared.network,
@@ -146,14 +148,14 @@ export function jobManifests(
       labels: { ...metadata.labels, ...shared.pod.labels },
       annotations: withVeleroExclusion({ ...job.podAnnotations, ...shared.pod.annotations }),
     },
-    spec: jobPodSpec(release, name, shared, job),
+    spec: jobPodSpec(release, configMapNames, shared, job),
   };
   const manifest = k8s.KubeJob.manifest({
     metadata: { ...metadata, annotations: { ...metadata.annotations, ...job.annotations } },
     spec: { ...job.spec, template: podTemplate },
   });
-  if (job.schedule === undefined) return { configMap, networkPolicy, job: manifest };
-  return { configMap, networkPolicy, job: toCronJob(manifest, job.schedule) };
+  if (job.schedule === undefined) return { configMaps, networkPolicy, job: manifest };
+  return { configMaps, networkPolicy, job: toCronJob(manifest, job.schedule) };
 }
 
 /** Wraps a Job in a CronJob with the same metadata. */
@@ -167,7 +169,12 @@ function toCronJob(job: ApiObjectProps, schedule: string): ApiObjectProps {
   return { ...job, kind: 'CronJob', spec };
 }
 
-function configMapData(shared: JobSettings, job: JobTemplate): StringMap {
+function jobConfigMap(metadata: k8s.ObjectMeta, data: StringMap): ApiObjectProps {
+  const annotations = { ...metadata.annotations, ...DISABLE_FLUX_SUBSTITUTION };
+  return k8s.KubeConfigMap.manifest({ metadata: { ...metadata, annotations }, data });
+}
+
+function jobFiles(shared: JobSettings, job: JobTemplate): StringMap {
   const memberFiles = [...LIBRARY_FILES, ...(job.memberFiles ?? [])];
   const readOwnFile = (name: string) => job.fileContents?.[name] ?? textFile(job.folder, name);
   return mergeFiles(
@@ -184,7 +191,7 @@ export function jobLabels(release: Release, group: ReplicaGroup, component: stri
 
 function jobPodSpec(
   release: Release,
-  configMapName: string,
+  configMapNames: ConfigMapPair<string>,
   shared: JobSettings,
   job: JobTemplate,
 ): k8s.PodSpec {
@@ -209,7 +216,7 @@ function jobPodSpec(
     // All steps but the last are init containers, so that they run one after another.
     initContainers: steps.length > 1 ? steps.slice(0, -1) : undefined,
     containers: steps.slice(-1),
-    volumes: [...scriptVolumes(configMapName, shared.security, '1Mi'), ...(job.volumes ?? [])],
+    volumes: [...scriptVolumes(configMapNames, shared.security, '1Mi'), ...(job.volumes ?? [])],
   });
 }
 

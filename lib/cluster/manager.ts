@@ -4,6 +4,7 @@
 import type { ApiObjectProps } from 'cdk8s';
 import { envFromField, k8s, RUN_PATH, SCRIPTS_PATH } from '../core';
 import {
+  type ConfigMapPair,
   containerSecurityContext,
   type PlacementSettings,
   type PodSettings,
@@ -43,7 +44,10 @@ export function managerMetadata(release: ClusterRelease): k8s.ObjectMeta {
 }
 
 /** Builds the `<name>-manager` Deployment. It is ready when the cluster has the declared layout. */
-export function managerDeployment(manager: ManagerSettings, configMapName: string): ApiObjectProps {
+export function managerDeployment(
+  manager: ManagerSettings,
+  configMapNames: ConfigMapPair<string>,
+): ApiObjectProps {
   const { release, pod, security } = manager;
   const { nodeSelector, tolerations, priorityClassName, affinity } = manager.placement;
   const metadata = managerMetadata(release);
@@ -71,7 +75,7 @@ export function managerDeployment(manager: ManagerSettings, configMapName: strin
           priorityClassName,
           affinity: nodeAffinity ? { nodeAffinity } : undefined,
           containers: [managerContainer(manager)],
-          volumes: scriptVolumes(configMapName, security, '16Mi'),
+          volumes: scriptVolumes(configMapNames, security, '16Mi'),
         }),
       },
     },

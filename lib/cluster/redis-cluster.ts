@@ -56,8 +56,13 @@ export class RedisCluster extends Construct {
    */
   public readonly requiredSecrets: RequiredSecret[];
 
-  /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
+  /** The `<name>-config-<hash>` ConfigMap with the config files and `init.sh`. */
   public readonly configMap: ApiObject;
+  /**
+   * The `<name>-scripts-<hash>` ConfigMap with the library's other scripts. Only the library's
+   * version and the release's features change its files.
+   */
+  public readonly scriptsConfigMap: ApiObject;
   /** The `<name>-headless` Service. */
   public readonly headlessService: ApiObject;
   /** The `<name>` Service, from which clients learn the shards. */
@@ -106,7 +111,7 @@ export class RedisCluster extends Construct {
     this.access.exposePorts(this);
 
     const metadata = release.metadata(release.configMapName);
-    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files.settings);
     this.configMap = configMap;
 
     const ports = { 'tcp-redis': release.redisPort };
@@ -130,13 +135,25 @@ export class RedisCluster extends Construct {
       managerNetworkPolicy(release, network),
     );
 
+    // Not last: each shard adds requests, during which the first shard's pods would lack their
+    // scripts, and the kubelet doubles its delay after each attempt to mount them.
+    const scriptsMetadata = release.metadata(release.scriptsConfigMapName);
+    const scripts = new VersionedConfigMap(
+      this,
+      'ScriptsConfigMap',
+      scriptsMetadata,
+      resolved.files.scripts,
+    );
+    this.scriptsConfigMap = scripts;
+    const configMapNames = { settings: configMap.reference, scripts: scripts.reference };
+
     // Objects are applied in the order in which they are added here. The manager and the backup Job
     // find the members through variables such as REDIS_SHARD0_0_SERVICE_HOST, which Kubernetes sets
     // only for Services that exist when a container starts. So the shards come first.
     this.shards = resolved.shards.map((members, index) =>
-      RedisShard._create(this, `Shard${index}`, members, configMap.reference),
+      RedisShard._create(this, `Shard${index}`, members, configMapNames),
     );
-    this.manager = createObject(this, 'Manager', managerDeployment(manager, configMap.reference));
+    this.manager = createObject(this, 'Manager', managerDeployment(manager, configMapNames));
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
 
     this.requiredSecrets = listRequiredSecrets(this);

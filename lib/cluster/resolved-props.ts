@@ -9,6 +9,7 @@ import {
 } from '../metrics';
 import { type NetworkSettings, resolveNetwork, type ServiceSettings } from '../network';
 import {
+  type ConfigMapPair,
   checkMounts,
   describeGroup,
   type MemberSettings,
@@ -19,6 +20,7 @@ import {
   resolveServer,
   resourceRequirements,
   type SecuritySettings,
+  splitFiles,
 } from '../server';
 import { resolveClusterBackup } from './backup';
 import { MANAGER_RESOURCES, type ManagerSettings } from './manager';
@@ -44,8 +46,8 @@ export interface ResolvedProps {
   readonly metrics: MetricsSettings;
   readonly monitoring: MonitoringManifests;
   readonly backup?: JobManifests;
-  /** The files of the ConfigMap. */
-  readonly files: StringMap;
+  /** The files of the ConfigMaps. */
+  readonly files: ConfigMapPair<StringMap>;
   readonly warnings: string[];
 }
 
@@ -150,7 +152,7 @@ export function resolveProps(
     metrics,
     monitoring,
     backup,
-    files,
+    files: splitFiles(files, ['init.sh']),
     warnings: [
       ...findShardCountWarnings(release),
       ...warnings,

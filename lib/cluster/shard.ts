@@ -2,7 +2,12 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { createObject, createOptionalObject } from '../core';
 import { memberServices } from '../network';
-import { type MemberSettings, memberDisruptionBudget, statefulSet } from '../server';
+import {
+  type ConfigMapPair,
+  type MemberSettings,
+  memberDisruptionBudget,
+  statefulSet,
+} from '../server';
 import { PLAIN_SERVICE } from './resolved-props';
 
 /** The Kubernetes objects of one shard, all named `<name>-shard<number>`. */
@@ -12,9 +17,9 @@ export class RedisShard extends Construct {
     scope: Construct,
     id: string,
     members: MemberSettings,
-    configMapName: string,
+    configMapNames: ConfigMapPair<string>,
   ): RedisShard {
-    return new RedisShard(scope, id, members, configMapName);
+    return new RedisShard(scope, id, members, configMapNames);
   }
 
   /** The members' names in ordinal order. Each is also the name of a pod and a Service. */
@@ -32,7 +37,7 @@ export class RedisShard extends Construct {
     scope: Construct,
     id: string,
     members: MemberSettings,
-    configMapName: string,
+    configMapNames: ConfigMapPair<string>,
   ) {
     super(scope, id);
     const { release, group } = members;
@@ -46,7 +51,7 @@ export class RedisShard extends Construct {
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(group.name, group.annotations), group),
     );
-    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMapName));
+    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMapNames));
     this.node.defaultChild = this.statefulSet;
   }
 }

@@ -5,7 +5,7 @@
 export const DESCRIPTOR_ANNOTATION = 'cdk8s-redis-ha/descriptor';
 
 /** The version of the descriptor's format. Raise it when an older CLI would misread a release. */
-export const DESCRIPTOR_VERSION = 1;
+export const DESCRIPTOR_VERSION = 2;
 
 /**
  * What tools need to know about a release, and cannot read from the fields of its Kubernetes

@@ -12,9 +12,21 @@ export function textFile(folder: string, name: string): string {
   return text;
 }
 
-const SCRIPT_FILE = /\.(sh|awk|lua)$/;
+export const SCRIPT_NAME = /\.(sh|awk|lua)$/;
 
-/** Whether a text is one of this library's scripts, unchanged. */
-export function isLibraryScript(text: string): boolean {
-  return Object.keys(FILES).some((path) => SCRIPT_FILE.test(path) && FILES[path] === text);
+export function isScriptName(name: string): boolean {
+  return SCRIPT_NAME.test(name);
+}
+
+/** What the repository adds to the name of a script with variants: `disk-aof.sh` is a `disk.sh`. */
+const VARIANT = /^single-|-(aof|snapshots|redis|valkey)(?=\.sh$)/;
+
+/** Whether a file of a ConfigMap is this library's script of that name, unchanged. */
+export function isLibraryScript(name: string, text: string): boolean {
+  if (!isScriptName(name)) return false;
+  return Object.keys(FILES).some((path) => {
+    if (FILES[path] !== text) return false;
+    const source = path.slice(path.lastIndexOf('/') + 1);
+    return source === name || source.replace(VARIANT, '') === name;
+  });
 }

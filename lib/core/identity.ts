@@ -74,6 +74,10 @@ export class ReleaseIdentity {
     return `${this.name}-config`;
   }
 
+  public get scriptsConfigMapName(): string {
+    return `${this.name}-scripts`;
+  }
+
   public get headlessServiceName(): string {
     return `${this.name}-headless`;
   }

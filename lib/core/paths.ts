@@ -1,7 +1,7 @@
 // Where a release's containers mount their volumes. The scripts have the same paths.
 
 export const DATA_PATH = '/data';
-/** The ConfigMap with the scripts and config files. */
+/** The ConfigMaps with the scripts and config files. */
 export const SCRIPTS_PATH = '/etc/redis';
 /** The files that the scripts write while they run. */
 export const RUN_PATH = '/run/redis';

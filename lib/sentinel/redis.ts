@@ -5,6 +5,7 @@ import {
   checkConflictsAtSynth,
   createObject,
   createOptionalObject,
+  lazy,
   listManifests,
   listRequiredSecrets,
   listSizeWarnings,
@@ -62,8 +63,13 @@ export class Redis extends Construct implements IRedis {
    */
   public readonly requiredSecrets: RequiredSecret[];
 
-  /** The `<name>-config-<hash>` ConfigMap with the config files and scripts. */
+  /** The `<name>-config-<hash>` ConfigMap with the config files, `init.sh` and `sentinel.sh`. */
   public readonly configMap: ApiObject;
+  /**
+   * The `<name>-scripts-<hash>` ConfigMap with the library's other scripts. Only the library's
+   * version and the release's features change its files.
+   */
+  public readonly scriptsConfigMap: ApiObject;
   /** The `<name>-headless` Service. Undefined with `migration`. */
   public readonly headlessService?: ApiObject;
   /** The per-member Services (`<name>-0` and so on), in ordinal order. */
@@ -157,7 +163,7 @@ export class Redis extends Construct implements IRedis {
     this.access.exposePorts(this);
 
     const metadata = release.metadata(release.configMapName);
-    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files);
+    const configMap = new VersionedConfigMap(this, 'ConfigMap', metadata, resolved.files.settings);
     this.configMap = configMap;
 
     const { headless, client } = services;
@@ -189,7 +195,7 @@ export class Redis extends Construct implements IRedis {
     // Objects are applied in the order in which they are added here. The scripts find a Service
     // through variables such as REDIS_0_SERVICE_HOST, which Kubernetes sets only if the Service
     // exists when the container starts. So the restore Job and its Service come before the
-    // StatefulSet, and the other Jobs come last.
+    // StatefulSet, and the other Jobs after it.
     this.proxy =
       proxy &&
       RedisProxy._create(this, 'Proxy', proxy, {
@@ -204,10 +210,25 @@ export class Redis extends Construct implements IRedis {
       'PodDisruptionBudget',
       memberDisruptionBudget(release.metadata(release.policyName), release.group),
     );
-    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMap.reference));
+    const configMapNames = {
+      settings: configMap.reference,
+      scripts: lazy(() => scripts.reference),
+    };
+    this.statefulSet = createObject(this, 'StatefulSet', statefulSet(members, configMapNames));
     this.verification = verification && RedisJob._create(this, 'Verification', verification);
     this.copy = copy && RedisJob._create(this, 'Copy', copy);
     this.backup = backup && RedisJob._create(this, 'Backup', backup);
+
+    // Last, where the scripts are out of a reviewer's way. They are only a few requests behind the
+    // StatefulSet, so they exist by the time that a pod has been scheduled.
+    const scriptsMetadata = release.metadata(release.scriptsConfigMapName);
+    const scripts: VersionedConfigMap = new VersionedConfigMap(
+      this,
+      'ScriptsConfigMap',
+      scriptsMetadata,
+      resolved.files.scripts,
+    );
+    this.scriptsConfigMap = scripts;
 
     this.requiredSecrets = listRequiredSecrets(this);
     this.warnings = [...resolved.warnings, ...listSizeWarnings(listManifests(this))];

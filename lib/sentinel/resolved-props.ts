@@ -18,6 +18,7 @@ import {
 import { exportersPodPart, type MetricsSettings, type MonitoringManifests } from '../metrics';
 import { findOpenServiceWarnings, type NetworkSettings, resolveNetwork } from '../network';
 import {
+  type ConfigMapPair,
   checkEphemeralStorageLimits,
   checkMounts,
   describeGroup,
@@ -27,6 +28,7 @@ import {
   resolvePlacement,
   resolvePod,
   type SecuritySettings,
+  splitFiles,
 } from '../server';
 import { checkNotItself } from './external-redis';
 import {
@@ -42,7 +44,7 @@ import { type ProxySettings, resolveProxy } from './proxy';
 import type { RedisProps } from './redis-props';
 import { SentinelRelease } from './release';
 import { type ResolvedServers, resolveServers } from './resolved-servers';
-import { filesForJobs } from './scripts';
+import { filesForJobs, START_SCRIPTS } from './scripts';
 import { resolveServices, type ServicesSettings } from './services';
 import { checkNeedsNoSentinel } from './single-server';
 
@@ -67,8 +69,8 @@ export interface ResolvedProps {
   readonly databases: number;
   /** The members' `tcp-keepalive`. */
   readonly keepaliveSeconds: number;
-  /** The files of the members' ConfigMap. */
-  readonly files: StringMap;
+  /** The files of the members' ConfigMaps. */
+  readonly files: ConfigMapPair<StringMap>;
   readonly warnings: string[];
 }
 
@@ -136,7 +138,7 @@ export function resolveProps(
     ...jobs,
     databases: servers.settings.databases,
     keepaliveSeconds: servers.settings.keepaliveSeconds,
-    files: requireLiteralFiles(withFilesOfParts(servers.files, parts)),
+    files: splitFiles(requireLiteralFiles(withFilesOfParts(servers.files, parts)), START_SCRIPTS),
     warnings: [
       ...servers.warnings,
       ...(migration?.warnings ?? []),

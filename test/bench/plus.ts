@@ -16,7 +16,7 @@ export function addPlusRelease(chart: Chart, name: string, rendered: Json[]): vo
 
   const files = new kplus.ConfigMap(chart, `${name}-config`, {
     metadata: metadataOf(find('ConfigMap')),
-    data: find('ConfigMap').data,
+    data: Object.assign({}, ...rendered.map(({ data }) => data)),
     immutable: true,
   });
   const services = rendered

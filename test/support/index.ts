@@ -36,18 +36,26 @@ export class Rendered {
     return named([...this.pod.containers, ...(this.pod.initContainers ?? [])], name);
   }
 
-  /** The ConfigMap of the members, whose name ends with a hash. */
+  /** The ConfigMap with the members' settings. */
   get configMap() {
-    const prefix = `${this.redis.name}-config-`;
+    return this.hashedConfigMap('config');
+  }
+
+  get scriptsConfigMap() {
+    return this.hashedConfigMap('scripts');
+  }
+
+  private hashedConfigMap(part: string) {
+    const prefix = `${this.redis.name}-${part}-`;
     return find(
       this.objects.filter(({ metadata }) => metadata.name.startsWith(prefix)),
       'ConfigMap',
     );
   }
 
-  /** The files in the ConfigMap. */
+  /** The files that a member mounts. */
   get files(): Record<string, string> {
-    return this.configMap.data;
+    return { ...this.scriptsConfigMap.data, ...this.configMap.data };
   }
 
   /** The directives of a conf file without comments, one a line. */

@@ -110,6 +110,16 @@ export function podSpec(workload: Manifest): PodSpec {
   return template.spec;
 }
 
+/** The files that a workload's pods have in /etc/redis. */
+export function mountedFiles(
+  objects: readonly Manifest[],
+  workload: Manifest,
+): Record<string, string> {
+  const { sources } = named(podSpec(workload).volumes, 'config').projected;
+  const configMaps = sources.map(({ configMap }) => find(objects, 'ConfigMap', configMap.name));
+  return Object.assign({}, ...configMaps.map(({ data }) => data));
+}
+
 /** An object in the namespace `shop`, with only the fields that a test needs. */
 export function fixture<K extends Kind>(kind: K, name: string, fields?: NoInfer<Fixture<K>>) {
   const { metadata, ...rest } = (fields ?? {}) as Fixture;

@@ -13,7 +13,7 @@ import { OPTION_RULES, RESERVED_ENV } from '../../lib/metrics/exporter-options';
 import { PRIVATE_RANGES } from '../../lib/network';
 import { SENTINEL_RESOURCES, SENTINEL_RESOURCES_WITH_TLS } from '../../lib/sentinel/pods';
 import * as proxy from '../../lib/sentinel/proxy/proxy';
-import { FIXED_FILES } from '../../lib/sentinel/scripts/files';
+import { FIXED_FILES, START_SCRIPTS } from '../../lib/sentinel/scripts/files';
 import { QUIRKS } from '../../lib/sentinel/scripts/quirks';
 import { SINGLE_SERVER_REFUSAL } from '../../lib/sentinel/single-server';
 import { APPLICATION_CHANNELS, HELLO_CHANNEL } from '../../lib/sentinel/users';
@@ -235,6 +235,8 @@ export const describeFacts = () => ({
     keepaliveSeconds: DEFAULT_KEEPALIVE_SECONDS,
   },
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
+  scriptName: toPattern(core.SCRIPT_NAME),
+  startScripts: START_SCRIPTS,
   singleServerRefusal: SINGLE_SERVER_REFUSAL,
   connectRules: allowCommands(CONNECTION_COMMANDS),
   exporterRules: exporterRules([]),

@@ -49,7 +49,7 @@ spec:
             {{- include "redisha.secretMounts" . | indent 12 }}
             {{- with .pod.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
-        {{- include "redisha.jobVolumes" (dict "settings" . "configMap" .adopt.name) | nindent 8 }}
+        {{- include "redisha.jobVolumes" (dict "settings" . "configMaps" (list .adopt.name)) | nindent 8 }}
         - name: data
           persistentVolumeClaim: { claimName: data-{{ .name }}-0 }
         {{- with .pod.volumes }}{{ toYaml . | nindent 8 }}{{ end }}

@@ -101,7 +101,7 @@ spec:
                 - { name: store, mountPath: /store }
                 {{- end }}
           volumes:
-            {{- include "redisha.jobVolumes" (dict "settings" . "configMap" (print .name "-backup")) | nindent 12 }}
+            {{- include "redisha.jobVolumes" (dict "settings" . "configMaps" (list (print .name "-backup-scripts") (print .name "-backup"))) | nindent 12 }}
             - name: backup
               emptyDir: {}
             - name: cluster

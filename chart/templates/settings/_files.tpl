@@ -24,8 +24,9 @@
   {{- end }}
 {{- end }}
 {{- $_ := set $files "release.env" (include "redisha.releaseEnv" (dict "settings" $s "template" ($read.Get "files/release-env.txt") "helpers" $helpers)) }}
+{{- $split := include "redisha.splitFiles" (dict "files" $files "facts" .facts) | fromJson }}
 {{- /* Kubernetes would refuse only the ConfigMap, and Helm would still replace a pod that needs it. */}}
-{{- $bytes := values $files | join "" | len }}
+{{- $bytes := values $split.settings | join "" | len }}
 {{- if gt $bytes (int .facts.maxFileBytes) }}
   {{- include "redisha.refuse" (dict
     "path" "size"
@@ -43,12 +44,25 @@
   .facts.descriptorVersion $s.name (int $s.members) $s.engine.family $s.engine.version $s.auth.mode (not (empty $s.tls))
 }}
 {{- dict
-  "files" $files
-  "configMap" (print $s.name "-config-" (toRawJson $files | sha256sum | trunc 8))
+  "files" $split
+  "configMap" (dict
+    "settings" (print $s.name "-config-" (toRawJson $split.settings | sha256sum | trunc 8))
+    "scripts" (print $s.name "-scripts-" (toRawJson $split.scripts | sha256sum | trunc 8))
+  )
   "proxyFiles" $proxyFiles
   "proxyConfigMap" (print $s.name "-proxy-" (toRawJson $proxyFiles | sha256sum | trunc 8))
   "descriptor" $descriptor
 | toJson }}
+{{- end }}
+
+{{/* Divides a pod's files between its ConfigMaps, as JSON: (dict settings scripts). Takes (dict files facts). */}}
+{{- define "redisha.splitFiles" }}
+{{- $split := dict "settings" dict "scripts" dict }}
+{{- range $name, $text := .files }}
+  {{- $isScript := and (regexMatch $.facts.scriptName $name) (not (has $name $.facts.startScripts)) }}
+  {{- $_ := set (ternary $split.scripts $split.settings $isScript) $name $text }}
+{{- end }}
+{{- toJson $split }}
 {{- end }}
 
 {{/* Takes (dict settings template). */}}

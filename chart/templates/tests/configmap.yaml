@@ -4,5 +4,5 @@
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "redisha.testMetadata" . | nindent 2 }}
-data: {{- include "redisha.jobFiles" (dict "root" $ "memberFiles" list "scripts" $scripts) | indent 2 }}
+data: {{- include "redisha.jobFiles" (dict "root" $ "memberFiles" list "scripts" $scripts) | fromJson | include "redisha.fileData" | indent 2 }}
 {{- end }}

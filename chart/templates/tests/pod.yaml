@@ -37,5 +37,5 @@ spec:
         - { name: config, mountPath: /etc/redis, readOnly: true }
         - { name: run, mountPath: /run/redis }
         {{- include "redisha.secretMounts" . | indent 8 }}
-  volumes: {{- include "redisha.jobVolumes" (dict "settings" . "configMap" (print .name "-test")) | nindent 4 }}
+  volumes: {{- include "redisha.jobVolumes" (dict "settings" . "configMaps" (list (print .name "-test"))) | nindent 4 }}
 {{- end }}

@@ -34,6 +34,7 @@ import { findManagingTool } from '../../release';
 import type { Comparison } from './compare';
 import { type Procedure, toPlace } from './procedure';
 import { chooseQualifier, findClients, isAffected, listProcedures } from './procedures';
+import { formatScripts } from './scripts';
 
 /** Of a command, below its numbered step. */
 const INDENT = '       ';
@@ -69,6 +70,7 @@ export function formatSummary(comparison: Comparison, input: Manifests): string 
     ...formatWarnings(findings, undefined),
     ...unfinishedUpdates,
     effects,
+    formatScripts(input.manifests, qualifier),
   );
 }
 

@@ -78,7 +78,7 @@ const hasEphemeralData = ({ volumes = [] }: PodSpec) =>
   volumes.some((volume) => volume.name === 'data' && !volume.persistentVolumeClaim);
 
 function hasNoPersistence(spec: PodSpec, objects: readonly KubeObject[]): boolean {
-  const text = findConfigFiles(spec, objects)?.['redis.conf'];
+  const text = findConfigFiles(spec, objects)['redis.conf'];
   return text !== undefined && new Conf(text).persistence === 'none';
 }
 

@@ -26,7 +26,7 @@ import { findMasterAddress } from './shape';
 
 /** Reads the name from a line such as `sentinel monitor mymaster 10.0.0.1 6379 2`. */
 function masterName({ pod, objects }: RenderedRelease): string | undefined {
-  const conf = new Conf(findConfigFiles(pod, objects)?.['sentinel.conf']);
+  const conf = new Conf(findConfigFiles(pod, objects)['sentinel.conf']);
   const monitor = conf.values('sentinel').find((value) => value.startsWith('monitor '));
   return monitor?.split(' ')[1];
 }
@@ -61,7 +61,7 @@ const ELECTION_SECONDS = 3;
 
 /** The old server has no Sentinel to hand over with, so the new ones must notice that it is gone. */
 function describeGrowthCost({ after }: Change): string {
-  const settings = findConfigFiles(after.pod, after.objects)?.['release.env'] ?? '';
+  const settings = findConfigFiles(after.pod, after.objects)['release.env'] ?? '';
   const downAfterSeconds = Number(parseFields(settings).DOWN_AFTER_MS) / 1000;
   return `writes stop once, for about ${Math.ceil(downAfterSeconds) + ELECTION_SECONDS} s`;
 }

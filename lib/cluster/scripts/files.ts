@@ -49,7 +49,7 @@ function readScriptFile(name: string): string {
 }
 
 /**
- * The files of the ConfigMap that the members and the manager share. None depends on the number of
+ * The files of the ConfigMaps that the members and the manager share. None depends on the number of
  * shards, so scaling restarts no member.
  *
  * @param usersAcl the contents of `users.acl`

@@ -23,7 +23,7 @@ export interface PodPart {
    * `{ redis: 'other.sh' }` would replace `init.sh`.
    */
   readonly scripts?: { readonly [container: string]: string | undefined };
-  /** Additional files for the members' ConfigMap. Their names must be new. */
+  /** Additional files for the members' ConfigMaps. Their names must be new. */
   readonly files?: StringMap;
   /** The text that replaces the README in the members' ConfigMap. */
   readonly readme?: string;

@@ -31,6 +31,9 @@ export interface SentinelRuntimeSettings extends RuntimeSettings {
   readonly copySeconds: number;
 }
 
+/** The scripts that fill in the conf templates. */
+export const START_SCRIPTS = ['init.sh', 'sentinel.sh'];
+
 /** The files of a member with a Sentinel. */
 const MEMBER_FILES: FixedFile[] = [
   { name: 'README', source: 'readme.txt' },
@@ -84,7 +87,7 @@ export const FIXED_FILES: FixedFile[] = [
   ...SINGLE_SERVER_FILES.map((file) => ({ ...file, unless: ['replicas', ...(file.unless ?? [])] })),
 ];
 
-/** The files of the members' ConfigMap. */
+/** The files of the members' ConfigMaps. */
 export function memberFiles(release: SentinelRelease, runtime: SentinelRuntimeSettings): StringMap {
   const { settings } = runtime;
   const { encryption } = runtime.security;

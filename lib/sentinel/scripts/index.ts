@@ -1,1 +1,1 @@
-export { filesForJobs, memberFiles } from './files';
+export { filesForJobs, memberFiles, START_SCRIPTS } from './files';

@@ -13,7 +13,7 @@ import type { PodSettings } from './pod';
 import { containerSecurityContext } from './security-context';
 import { DATA_VOLUME } from './storage';
 
-/** The ConfigMap mount. */
+/** The mount of the settings and the scripts. */
 export const CONFIG_MOUNT: k8s.VolumeMount = {
   name: 'config',
   mountPath: SCRIPTS_PATH,

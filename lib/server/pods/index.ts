@@ -1,3 +1,4 @@
+export * from './config-maps';
 export * from './containers';
 export * from './disruption';
 export { checkEphemeralStorageLimits } from './ephemeral-storage';

@@ -2,6 +2,7 @@
 
 import { k8s } from '../../core';
 import { PASSWORD_MOUNT, passwordVolume, type SecuritySettings } from '../security';
+import { type ConfigMapPair, configVolume } from './config-maps';
 import { CONFIG_MOUNT, RUN_MOUNT } from './containers';
 
 export function scriptMounts({ credentials, encryption }: SecuritySettings): k8s.VolumeMount[] {
@@ -13,13 +14,13 @@ export function scriptMounts({ credentials, encryption }: SecuritySettings): k8s
 
 /** @param runSize the size limit for the scripts' temporary files, such as `1Mi` */
 export function scriptVolumes(
-  configMapName: string,
+  configMapNames: ConfigMapPair<string>,
   { credentials, encryption }: SecuritySettings,
   runSize: string,
 ): k8s.Volume[] {
   const sizeLimit = k8s.Quantity.fromString(runSize);
   const volumes: k8s.Volume[] = [
-    { name: CONFIG_MOUNT.name, configMap: { name: configMapName } },
+    configVolume(configMapNames),
     { name: RUN_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit } },
   ];
   if (credentials.internalPassword)

@@ -7,6 +7,7 @@ import {
   type StringMap,
   VERSION_LABEL,
 } from '../../core';
+import { type ConfigMapPair, configVolume } from './config-maps';
 import type { ContainerInputs } from './containers';
 import { claimTemplate, emptyDirVolume, retentionPolicy } from './data-volume';
 import type { PlacementSettings } from './placement';
@@ -26,7 +27,10 @@ export interface MemberSettings extends ContainerInputs {
 }
 
 /** Builds the StatefulSet of a replica group. */
-export function statefulSet(members: MemberSettings, configMapName: string): ApiObjectProps {
+export function statefulSet(
+  members: MemberSettings,
+  configMapNames: ConfigMapPair<string>,
+): ApiObjectProps {
   const { release, group, storage } = members;
   const claim = storage.persistentVolumeClaim;
   const manifest = k8s.KubeStatefulSet.manifest({
@@ -45,7 +49,7 @@ export function statefulSet(members: MemberSettings, configMapName: string): Api
       // Gives the other members time to find a restarted member before the rollout stops the next.
       minReadySeconds: 10,
       revisionHistoryLimit: 3,
-      template: podTemplate(members, configMapName),
+      template: podTemplate(members, configMapNames),
     },
   });
   const volumeClaimTemplates = claim && [claimTemplate(claim)];
@@ -60,7 +64,10 @@ function labels({ release }: MemberSettings): StringMap {
   return { ...release.labels, [VERSION_LABEL]: release.engine.version };
 }
 
-function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTemplateSpec {
+function podTemplate(
+  members: MemberSettings,
+  configMapNames: ConfigMapPair<string>,
+): k8s.PodTemplateSpec {
   const { release, group, pod, parts } = members;
   const initContainers = parts.flatMap((part) => part.initContainers ?? []);
   const addedContainers = parts.flatMap((part) => part.containers ?? []);
@@ -88,15 +95,18 @@ function podTemplate(members: MemberSettings, configMapName: string): k8s.PodTem
       terminationGracePeriodSeconds: pod.terminationGracePeriodSeconds,
       initContainers: initContainers.length > 0 ? initContainers : undefined,
       containers: [...members.containers, ...addedContainers],
-      volumes: podVolumes(members, configMapName),
+      volumes: podVolumes(members, configMapNames),
     }),
   };
 }
 
-function podVolumes({ storage, parts }: MemberSettings, configMapName: string): k8s.Volume[] {
+function podVolumes(
+  { storage, parts }: MemberSettings,
+  configMapNames: ConfigMapPair<string>,
+): k8s.Volume[] {
   const volumes: k8s.Volume[] = [
     // Executable, because a server may run a script as a hook.
-    { name: 'config', configMap: { name: configMapName, defaultMode: 0o555 } },
+    configVolume(configMapNames, 0o555),
     // In memory, because it holds the passwords.
     { name: 'run', emptyDir: { medium: 'Memory', sizeLimit: k8s.Quantity.fromString('1Mi') } },
   ];

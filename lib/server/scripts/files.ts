@@ -1,4 +1,4 @@
-// The files in the members' ConfigMap that are the same for every topology.
+// The files in the members' ConfigMaps that are the same for every topology.
 
 import { type Conditional, fillTemplate, mergeFiles, type StringMap, textFile } from '../../core';
 import type { ServerSettings } from '../configuration';

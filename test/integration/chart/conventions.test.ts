@@ -15,7 +15,14 @@ import {
   template,
   withChart,
 } from '../../support/chart/helm';
-import { find, type Manifest, podSpec, type Values } from '../../support/manifests';
+import {
+  find,
+  type Manifest,
+  mountedFiles,
+  named,
+  podSpec,
+  type Values,
+} from '../../support/manifests';
 import { faults } from '../../support/schema';
 
 // What Helm users expect of any chart.
@@ -200,8 +207,11 @@ test.each<Values>([
     expect(faults(find(hooks, 'NetworkPolicy'))).toEqual([]);
 
     const library = synth({ ...values, verification: {} }).objects ?? [];
-    const spec = JSON.stringify(podSpec(find(library, 'Job', 'redis-verification')));
-    expect(configMap.data).toEqual(find(library, 'ConfigMap', 'redis-verification').data);
+    const job = find(library, 'Job', 'redis-verification');
+    expect(mountedFiles(hooks, find(hooks, 'Pod'))).toEqual(mountedFiles(library, job));
+    // A hook has all of its files in one ConfigMap.
+    named(podSpec(job).volumes, 'config').projected.sources.shift();
+    const spec = JSON.stringify(podSpec(job));
     // The test must end before Helm's default timeout.
     expect(find(hooks, 'Pod').spec).toEqual(
       JSON.parse(spec.replace('redis-verification', 'redis-test').replace('"300"', '"240"')),

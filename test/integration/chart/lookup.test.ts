@@ -120,11 +120,13 @@ describe.each(HELMS)('%s', (program) => {
   });
 
   test.each([
-    ['stay while a pod uses them', 'redis', true, true],
-    ['go once no pod uses them', 'redis', false, false],
-    ['are not taken from another owner', 'other', true, false],
-  ])('the previous ConfigMaps %s', async (_, owner, areUsed, areKept) => {
-    const values = { ...PROXY, members: 5 };
+    ['stay while a pod uses them', 'redis', true, true, false],
+    ['stay while a projected volume uses them', 'redis', true, true, true],
+    ['go once no pod uses them', 'redis', false, false, true],
+    ['are not taken from another owner', 'other', true, false, true],
+  ])('the previous ConfigMaps %s', async (_, owner, areUsed, areKept, isProjected) => {
+    // A cache has other scripts too.
+    const values = { ...PROXY, members: 5, maxmemoryPolicy: 'allkeys-lru' };
     const [old, next] = [installed, synth(values)].map((each) => rendered(each, 'ConfigMap'));
     // That of a parent chart, which renders it itself.
     const used = [
@@ -132,7 +134,8 @@ describe.each(HELMS)('%s', (program) => {
       ...next,
       object('ConfigMap', 'app', { data: { a: 'b' } }),
     ];
-    const volumes = [{}, ...used.map(({ metadata: { name } }) => ({ configMap: { name } }))];
+    const sources = [{}, ...used.map(({ metadata: { name } }) => ({ configMap: { name } }))];
+    const volumes = isProjected ? [{ projected: { sources } }] : sources;
     const pods = ['redis-0', 'redis-1'].map((name) => object('Pod', name, { spec: { volumes } }));
     const stored = [...old, ...used].map((each) => ownedBy(owner, each));
     const contents = (all: Manifest<'ConfigMap'>[]) =>

@@ -12,7 +12,10 @@ const labels = (count: number) =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`l${index}`, 'x'.repeat(63)]));
 
 test.each<[string, Values]>([
-  ['a directive', { redisConfig: { 'syslog-ident': text(990) } }],
+  [
+    'a directive',
+    { redisConfig: { 'syslog-ident': text(990) }, auth: { acl: { users: users(100) } } },
+  ],
   ['users', { auth: { acl: { users: users(1800) } } }],
 ])('both refuse a ConfigMap that is too large for %s, and name it', async (_, values) => {
   for (const { refusal } of [synth(values), await template(values)]) {
@@ -41,7 +44,7 @@ test.each<[string, Values]>([
 
 test.each([
   ['redisConfig', { redisConfig: { 'syslog-ident': text(900) } }],
-  ['auth', { auth: { acl: { users: users(320) } }, annotations: { a: text(20) } }],
+  ['auth', { auth: { acl: { users: users(460) } }, annotations: { a: text(20) } }],
   ['annotations', { annotations: { a: text(250) } }],
 ])('both accept much in %s, and synth names --server-side', async (_, values) => {
   expect((await template(values)).refusal).toBeUndefined();

@@ -21,11 +21,15 @@ import {
 } from '../../support/cli/apply';
 
 test.each([
-  ['all pods run', undefined],
-  ['a pod waits for it', 'redis-0'],
-])('brings back a deleted ConfigMap while %s, and restarts nothing', async (_, haltedPod) => {
+  ['redis-config', 'all pods run', undefined],
+  ['redis-config', 'a pod waits for it', 'redis-0'],
+  ['redis-scripts', 'all pods run', undefined],
+  ['redis-scripts', 'a pod waits for it', 'redis-0'],
+])('brings back a deleted %s while %s, and restarts nothing', async (name, _, haltedPod) => {
   await install();
-  const [configMap] = cluster.all('ConfigMap');
+  const findAll = () =>
+    cluster.all('ConfigMap').filter(({ metadata }) => metadata.name.startsWith(name));
+  const [configMap] = findAll();
   cluster.remove(configMap);
   cluster.haltedPod = haltedPod;
   cluster.tick();
@@ -35,7 +39,7 @@ test.each([
   };
   cluster.created.length = 0;
   await succeed();
-  expect(cluster.all('ConfigMap')).toMatchObject([{ data: configMap.data }]);
+  expect(findAll()).toMatchObject([{ data: configMap.data }]);
   expect(cluster.created).toEqual([]);
 });
 

@@ -284,7 +284,7 @@ test('apply refuses edited scripts, even with --force, until their ConfigMap is 
   });
   cluster.remove(configMap);
   await succeed();
-  expect(cluster.all('ConfigMap')[0].data['init.sh']).not.toBe('edited');
+  expect(cluster.find('ConfigMap', configMap.metadata.name).data['init.sh']).not.toBe('edited');
 });
 
 test('apply and diff refuse edited scripts in a first install', async () => {

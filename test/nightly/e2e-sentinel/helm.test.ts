@@ -17,7 +17,10 @@ const { release, folder, command, step, helm, upgrade, edit, variant } = helmSes
 const readPassword = (secret = 'redis') =>
   release.field(`secret/${secret}`, '.data.redis-password');
 const readConfigMap = (pod: string) =>
-  release.field(`pod/${pod}`, '.spec.volumes[?(@.name=="config")].configMap.name');
+  release.field(
+    `pod/${pod}`,
+    '.spec.volumes[?(@.name=="config")].projected.sources[1].configMap.name',
+  );
 let password: string;
 
 /** Helm's own `--wait` can return while the StatefulSet is still being deleted. */

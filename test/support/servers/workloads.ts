@@ -495,7 +495,11 @@ export abstract class LocalWorkloads<Props extends CommonProps = CommonProps> {
       return writeFiles(folder, files({ ...volume.secret, name: volume.secret.secretName }));
     for (const { secret, configMap } of volume.projected?.sources ?? []) {
       if (secret) writeFiles(folder, files(secret));
-      if (configMap) writeFiles(folder, files(configMap, this.configMaps));
+      if (configMap) {
+        const { name } = configMap;
+        const data = this.configMaps[name] ?? this.manifest('ConfigMap', name).data;
+        writeFiles(folder, files(configMap, { [name]: data }), volume.projected?.defaultMode);
+      }
     }
     return writeFiles(folder, {});
   }
@@ -508,7 +512,7 @@ interface VolumeManifest {
   name: string;
   configMap?: { name: string; defaultMode?: number };
   secret?: { secretName: string; items: Item[] };
-  projected?: { sources: { secret?: Source; configMap?: Source }[] };
+  projected?: { defaultMode?: number; sources: { secret?: Source; configMap?: Source }[] };
 }
 
 export interface PodSpec {

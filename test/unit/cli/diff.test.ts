@@ -18,8 +18,9 @@ import {
   RedisStorage,
   Tls,
 } from '../../../lib';
+import { PACKAGE } from '../../../tables/files';
 import { failed, fakeKubectl, forbidden } from '../../support/cli/kubectl';
-import { type Fixture, find, type Manifest } from '../../support/manifests';
+import { type Fixture, find, type Manifest, ofKind } from '../../support/manifests';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-'));
 
@@ -101,6 +102,8 @@ StatefulSet redis:
   - redis.conf: - timeout 5
   - redis.conf: + loglevel warning
 
+Scripts: all are those of cdk8s-redis-ha ${PACKAGE.version}, unedited.
+
 Unless Argo CD, Flux or Helm manages the release, you can also run:
   npx cdk8s-redis-ha apply new.yaml -n shop
 `,
@@ -130,7 +133,7 @@ test.each(['', 'imageRegistry: mirror.example.com\n'])(
 );
 
 test.each([
-  ['"version":1', '"version":2', /descriptor of version 2, .*upgrade cdk8s-redis-ha\n$/],
+  ['{"version":2', '{"version":3', /descriptor of version 3, .*upgrade cdk8s-redis-ha\n$/],
   ['"topology":"sentinel"', '"topology":"ring"', /the topology ring, .*upgrade cdk8s-redis-ha\n$/],
 ])('says so if a descriptor is too new: %s', async (known, newer, message) => {
   const file = written(readFileSync(plain, 'utf8').replace(known, newer));
@@ -145,7 +148,7 @@ test.each([
 });
 
 test('a new descriptor alone still replaces the pods', async () => {
-  const file = written(readFileSync(plain, 'utf8').replace('"version":1', '"more":1,"version":1'));
+  const file = written(readFileSync(plain, 'utf8').replace('{"version":', '{"more":1,"version":'));
   expect((await run(['diff', plain, file])).output).toContain('Restarts: 3 members');
 });
 
@@ -300,7 +303,7 @@ describe('the output of kubectl get', () => {
 
   test('is refused without the ConfigMap, which `kubectl get all` leaves out', async () => {
     const { stderr } = await run(['diff', live(true, 'ConfigMap'), plain]);
-    expect(stderr).toContain('redis-config-');
+    expect(stderr).toMatch(/redis-(config|scripts)-/);
   });
 
   test('is refused if kubectl has recorded no manifests, and as the new file', async () => {
@@ -487,7 +490,7 @@ describe('with the cluster', () => {
 
   test('refuses a ConfigMap that is there with other files, even if no pod uses it', async () => {
     const edited = readObjects(substitute(plain));
-    const leftover = find(edited, 'ConfigMap');
+    const leftover = ofKind(edited, 'ConfigMap')[0];
     const previous = readObjects(manifests('hz', 'namespace: shop\nredisConfig: { hz: 20 }'));
     for (const installed of [edited, [...previous, leftover], [leftover]]) {
       cluster(installed);

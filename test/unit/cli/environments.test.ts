@@ -179,7 +179,7 @@ test('with two releases in one file, a client that changes is applied after its 
 test('an old ConfigMap is not current because another namespace still uses its name', () => {
   const render = (namespace: string, props?: RedisProps) =>
     readObjects(synthesize((app) => addEnvironment(app, namespace, props)));
-  const old = render('staging').filter(({ kind }) => kind === 'ConfigMap');
+  const old = render('staging').filter(({ metadata }) => metadata.name.includes('-config-'));
   const current = [...render('staging', EDITS.directive.after), ...render('production')];
   expect(filterDeclared([...old, ...current])).toHaveLength(current.length);
 });

@@ -107,7 +107,7 @@ test('with a restore, redis takes the backup wherever a patch puts a sidecar', (
 
 test('the attribute and the pods follow a patch of the ConfigMap', () => {
   const { redis } = render();
-  const mounted = () => new Rendered(redis).pod.volumes[0].configMap.name;
+  const mounted = () => new Rendered(redis).pod.volumes[0].projected.sources[1].configMap.name;
   const before = redis.configMap.name;
   redis.configMap.addJsonPatch(JsonPatch.add('/data/notes', 'text'));
   expect(mounted()).not.toBe(before);
@@ -146,7 +146,7 @@ test('a patch that makes the ConfigMap too large for Kubernetes fails synth', ()
   const chart = createChart('shop');
   const { configMap } = new Redis(chart, 'redis');
   chart.toJson();
-  configMap.addJsonPatch(JsonPatch.add('/data/library.lua', 'x'.repeat(1_000_000)));
+  configMap.addJsonPatch(JsonPatch.add('/data/library.lua', 'x'.repeat(1_040_000)));
   expect(() => chart.toJson()).toThrow(/the ConfigMap redis-config.*1048576/);
 });
 

@@ -14,7 +14,7 @@ const OWN = { annotations: { 'argocd.argoproj.io/sync-options': 'ServerSideApply
 describe.each(Object.entries(PRUNES))('%s', (_, prunes) => {
   test.each([{}, OWN])('keeps the ConfigMaps that pods mount, with %j', (props) => {
     const maps = ofKind([...sentinel(props), ...cluster(props)], 'ConfigMap');
-    expect(maps.map(prunes)).toEqual([false, false, false]);
+    expect(maps.map(prunes)).toEqual(Array(5).fill(false));
   });
 
   test.each([

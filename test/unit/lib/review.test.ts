@@ -38,10 +38,10 @@ function listChangedLines(before: string, after: string): string[] {
   return [...removed, ...added.map((line) => `+ ${line.trim()}`)];
 }
 
-test('the default release has at most 730 lines', () => {
+test('the default release has at most 755 lines', () => {
   const chart = new Chart(new App(), 'shop', { namespace: 'shop' });
   new Redis(chart, 'redis');
-  expect(Review.yaml(chart).split('\n').length).toBeLessThanOrEqual(730);
+  expect(Review.yaml(chart).split('\n').length).toBeLessThanOrEqual(755);
 });
 
 test('has every configuration file, and none of our scripts', () => {

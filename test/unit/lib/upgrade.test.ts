@@ -120,6 +120,7 @@ it('the names of the objects', () => {
       'NetworkPolicy redis',
       'PodDisruptionBudget redis',
       'StatefulSet redis',
+      'ConfigMap redis-scripts-...',
     ],
   );
 });
@@ -143,6 +144,7 @@ it('the paths in the construct tree', () => {
       'test/redis/NetworkPolicy',
       'test/redis/PodDisruptionBudget',
       'test/redis/StatefulSet',
+      'test/redis/ScriptsConfigMap',
     ],
   );
 });

@@ -78,7 +78,9 @@ test('reports the ConfigMap that all shards and their manager share only once', 
   new RedisCluster(chart, 'redis');
   const calls = simulate(new ShardedCluster().kubectl, Testing.synth(chart), 'redis-config-');
   expect(await readStatus()).toMatchObject(naming('redis-config-'));
-  expect(calls.filter(({ line }) => line.startsWith('get configmaps'))).toHaveLength(1);
+  expect(calls.filter(({ line }) => line.startsWith('get configmaps redis-config-'))).toHaveLength(
+    1,
+  );
 });
 
 const withVolume = (source: object): RedisProps => ({

@@ -496,8 +496,8 @@ test('fails for a release of a chart, and says where it can go', async () => {
 test.each([
   {
     name: 'has a newer version',
-    set: statefulSet('shop', {}, { version: 2 }),
-    message: /descriptor of version 2.*upgrade cdk8s-redis-ha/,
+    set: statefulSet('shop', {}, { version: 3 }),
+    message: /descriptor of version 3.*upgrade cdk8s-redis-ha/,
   },
   {
     name: 'has an unknown topology',

@@ -148,7 +148,7 @@ test('a backup takes its name, file names, members and ports from its replica gr
     placement: members.placement,
     security,
     network,
-    files,
+    files: { ...files.settings, ...files.scripts },
   };
   const props = { schedule: '@daily', to: BackupStore.volume('backups') };
   const dataset = { memoryLimit: 2 ** 30, modules: [], extras: {} };

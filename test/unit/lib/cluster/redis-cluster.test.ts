@@ -9,7 +9,14 @@ import {
   type RedisClusterProps,
   Tls,
 } from '../../../../lib';
-import { createChart, find, type Kind, type Manifest, ofKind } from '../../../support';
+import {
+  createChart,
+  find,
+  type Kind,
+  type Manifest,
+  mountedFiles,
+  ofKind,
+} from '../../../support';
 import { faults } from '../../../support/schema';
 import { findUnmetTimings, shellCode } from '../../../support/scripts';
 
@@ -18,7 +25,7 @@ function render(props: RedisClusterProps = {}, use?: (cluster: RedisCluster) => 
   const cluster = new RedisCluster(chart, 'cache', props);
   use?.(cluster);
   const objects: Manifest[] = Testing.synth(chart);
-  const files: Record<string, string> = cluster.configMap.toJson().data;
+  const files = mountedFiles(objects, find(objects, 'StatefulSet', 'cache-shard0'));
   return {
     objects,
     find: <K extends Kind>(kind: K, name: string) => find(objects, kind, name),
@@ -118,7 +125,7 @@ describe('the scripts', () => {
   );
 
   it.each([{}, { engine: Engine.redis('8.8.3'), ...SECURED }])(
-    'are all in the ConfigMap',
+    'are all in the ConfigMaps',
     (props) => {
       const { files, objects } = render(props);
       const pods = objects.filter(({ kind }) => kind !== 'ConfigMap');

@@ -34,10 +34,10 @@ describe('the objects', () => {
     ]);
   });
 
-  it('are at most 755 lines, with a password, a PVC and a NetworkPolicy', () => {
+  it('are at most 780 lines, with a password, a PVC and a NetworkPolicy', () => {
     const rendered = one({ ...NO_METRICS, namespace: 'shop' });
     expect(rendered.names()).toContain('NetworkPolicy redis');
-    expect(Yaml.stringify(...rendered.objects).split('\n').length).toBeLessThanOrEqual(755);
+    expect(Yaml.stringify(...rendered.objects).split('\n').length).toBeLessThanOrEqual(780);
   });
 
   it("have neither Sentinel's port nor its metrics", () => {

@@ -19,6 +19,7 @@ test('a copy changes no object of the release but the NetworkPolicy, so no pod r
   expect(other.map(({ kind, metadata }) => `${kind} ${metadata.name}`).sort()).toEqual([
     ...[
       'ConfigMap redis-copy',
+      'ConfigMap redis-copy-scripts',
       'Job redis-copy',
       'NetworkPolicy redis',
       'NetworkPolicy redis-copy',

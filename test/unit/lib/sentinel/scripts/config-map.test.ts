@@ -6,7 +6,7 @@ function nameIn(rendered: Rendered): string {
   const { metadata, immutable } = rendered.configMap;
   expect(immutable).toBe(true);
   const volume = rendered.pod.volumes.find(({ name }) => name === 'config');
-  expect(volume?.configMap.name).toBe(metadata.name);
+  expect(volume?.projected.sources.at(-1)?.configMap.name).toBe(metadata.name);
   return metadata.name;
 }
 

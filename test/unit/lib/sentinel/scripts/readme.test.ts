@@ -59,7 +59,7 @@ it.each([...RELEASES, ...WITH_OTHER_CARDS])(
 );
 
 it.each([...RELEASES, ...WITH_OTHER_CARDS])('is the first file: $name', ({ props }) => {
-  expect(Object.keys(render(props).files)[0]).toBe('README');
+  expect(Object.keys(render(props).configMap.data)[0]).toBe('README');
 });
 
 it.each(RELEASES)('names only variables that release.env has: $name', ({ props }) => {
