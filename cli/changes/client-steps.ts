@@ -1,9 +1,10 @@
 // Updates each of the user's workloads at the step where it needs its new connection settings.
 
 import { difference, intersection, uniq } from 'es-toolkit/array';
-import { hasRollout, type KubeObject, type Pair, qualifiedTitle } from '../kube';
+import { hasOldPods, hasRollout, type KubeObject, type Pair, qualifiedTitle } from '../kube';
 import type { RenderedRelease } from '../release';
-import { type Plan, updatesClients } from './plan';
+import { type Change, selectTopology } from '../topology';
+import { type Plan, planChange, updatesClients } from './plan';
 import type { Phase, Step } from './steps';
 import { listFindings } from './verdict';
 import { canGoFirst, changesConnection, isConnected, losesConnection } from './workloads';
@@ -18,6 +19,8 @@ export interface Client {
   readonly objects: readonly KubeObject[];
   /** The releases that this concerns, in the order of the file. */
   readonly releases: readonly RenderedRelease[];
+  /** Whether its new settings work before any of those has changed. */
+  readonly worksAlready?: boolean;
 }
 
 /** The workloads whose connection settings change, each with the releases that this concerns. */
@@ -26,14 +29,45 @@ export function findReconnected(
   installed: readonly RenderedRelease[],
   releases: readonly RenderedRelease[],
 ): Omit<Client, 'objects'>[] {
-  const changes = releases.map((after) => ({
-    before: installed.find(({ title }) => title === after.title) ?? after,
-    after,
-  }));
+  const changes = releases.map((after): Change => {
+    const before = installed.find(({ title }) => title === after.title);
+    const topology = selectTopology(after.descriptor);
+    return { before: before ?? after, after, topology, live: { isInstall: before === undefined } };
+  });
   return workloads.flatMap((workload) => {
     const changed = changes.filter((change) => changesConnection(workload, change));
-    return changed.length === 0 ? [] : { workload, releases: changed.map(({ after }) => after) };
+    if (changed.length === 0) return [];
+    return {
+      workload,
+      releases: changed.map(({ after }) => after),
+      worksAlready: changed.every((change) => worksBefore(workload, change)),
+    };
   });
+}
+
+/** The NetworkPolicy admits a new client only after the update. */
+const worksBefore = (workload: Pair, change: Change): boolean =>
+  !change.live.isInstall &&
+  isConnected(workload.before, change.before) &&
+  canGoFirst(workload, change) &&
+  !updatesClients(planChange(change));
+
+/** The workloads that have their new settings, but still run pods from before. */
+export function findUnfinished(
+  workloads: readonly Pair[],
+  releases: readonly RenderedRelease[],
+): Client[] {
+  return workloads
+    .filter((workload) => hasOldPods(workload.before))
+    .filter(
+      (workload) =>
+        !releases.some((after) => changesConnection(workload, { before: after, after })),
+    )
+    .map((workload) => ({
+      workload,
+      objects: [],
+      releases: releases.filter((release) => isConnected(workload.after, release)),
+    }));
 }
 
 /** The same steps at the three moments of a release's update. */
@@ -55,8 +89,10 @@ export function orderClients(
   plan: Plan | undefined,
 ): ClientSteps {
   const changing = clients.filter(({ objects }) => objects.length > 0);
-  // A workload is applied whole, so it waits for the last of its releases.
-  const due = changing.filter(({ releases }) => releases.at(-1)?.title === release.title);
+  // A workload is applied whole, so it goes before the first of its releases, or after the last.
+  const due = changing.filter(
+    ({ releases, worksAlready }) => releases.at(worksAlready ? 0 : -1)?.title === release.title,
+  );
   const none = { before: [], during: [], after: [], lockedOut: [] };
   if (plan === undefined) return { ...none, after: updateSteps(due, 'finish') };
   if (updatesClients(plan)) {
@@ -65,7 +101,7 @@ export function orderClients(
     return { ...none, during: updateSteps(due, 'roll'), after, lockedOut };
   }
   const { name } = release;
-  const early = due.filter((client) => worksAlready(client, plan));
+  const early = changing.filter(({ worksAlready }) => worksAlready);
   // An interrupted apply may have left a rollout whose old pods need what this change removes.
   const removesAccess = listFindings(plan).some(({ kind }) => kind === 'loss');
   const unfinished = removesAccess ? difference(clients, changing) : [];
@@ -74,7 +110,7 @@ export function orderClients(
   );
   return {
     before: [
-      ...updateSteps(early, 'prepare'),
+      ...updateSteps(intersection(due, early), 'prepare'),
       ...waitSteps([...early, ...unfinished], 'prepare', `holds up the change of ${name}`),
     ],
     during: [],
@@ -85,12 +121,6 @@ export function orderClients(
     lockedOut: listWorkloads(cutOff),
   };
 }
-
-/** Another release may be new, and the NetworkPolicy admits a new client only after the update. */
-const worksAlready = ({ workload, releases }: Client, { change }: Plan): boolean =>
-  releases.length === 1 &&
-  isConnected(workload.before, change.before) &&
-  canGoFirst(workload, change);
 
 const listWorkloads = (clients: readonly Client[]): KubeObject[] =>
   clients.map(({ workload }) => workload.after);

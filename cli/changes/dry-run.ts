@@ -158,7 +158,6 @@ export async function dryRunOthers<T extends KubeObject>(
   manifests: readonly T[],
   options?: Parameters<typeof dryRun>[3],
 ) {
-  if (manifests.length === 0) return [];
   const installed = await kubectl
     .in(undefined)
     .send(manifests, 'get', SHOW_MANAGED_FIELDS, '--ignore-not-found');

@@ -1,7 +1,7 @@
 // Plans a change to a release: what it does, whether it is possible, and which steps it needs.
 
 export * from './availability';
-export { type Client, findReconnected } from './client-steps';
+export { type Client, findReconnected, findUnfinished } from './client-steps';
 export * from './commands';
 export * from './crds';
 export * from './dry-run';

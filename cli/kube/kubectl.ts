@@ -131,6 +131,7 @@ export class Kubectl {
 
   /** Passes objects to a command such as `replace`, and returns those that it prints. */
   public async send(items: readonly object[], ...command: string[]): Promise<KubeObject[]> {
+    if (items.length === 0) return [];
     const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
     const seconds = DEFAULT_TIMEOUT_SECONDS + items.length; // kubectl sends one after another
     const text = await this.run([...command, '--filename=-', '--output=json'], { input, seconds });

@@ -57,3 +57,24 @@ export const changesPodTemplate = ({ before, after }: Pair): boolean =>
 /** Before Kubernetes 1.37, a rollout begins with the last member, even if another one is down. */
 export const stopsSecondMember = (down: string | undefined, members: readonly string[]): boolean =>
   down !== members.at(-1);
+
+/** Whether a workload's status shows pods of an earlier template. */
+export function hasOldPods(workload: KubeObject): boolean {
+  switch (workload.kind) {
+    case 'Deployment':
+    case 'StatefulSet': {
+      // A Deployment counts its stopping pods apart, and only from Kubernetes 1.35 on.
+      const counts: Partial<Record<string, unknown>> = { ...workload.status };
+      return (
+        Boolean(counts.terminatingReplicas) ||
+        (workload.status?.updatedReplicas ?? 0) < (workload.status?.replicas ?? 0)
+      );
+    }
+    case 'DaemonSet': {
+      const { updatedNumberScheduled = 0, currentNumberScheduled = 0 } = workload.status ?? {};
+      return updatedNumberScheduled < currentNumberScheduled;
+    }
+    default:
+      return false;
+  }
+}

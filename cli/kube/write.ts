@@ -46,7 +46,7 @@ export async function writeManifests(
   const stored: KubeObject[] = [];
   for (const { command, items } of batches) {
     const words = [...command, ...flags, ...(command === APPLY ? applyFlags : [])];
-    if (items.length > 0) stored.push(...(await kubectl.send(items, ...words)));
+    stored.push(...(await kubectl.send(items, ...words)));
   }
   // Only a plain apply records a manifest in the last-applied annotation. Run one for the other
   // objects too, so that a later `kubectl apply` can remove their fields.
@@ -54,7 +54,7 @@ export async function writeManifests(
   const unrecorded = manifests.filter(
     (manifest) => !recorded.includes(manifest) && !needsServerSideApply(manifest),
   );
-  if (!isDryRun && unrecorded.length > 0) await kubectl.apply(unrecorded);
+  if (!isDryRun) await kubectl.apply(unrecorded);
   return stored;
 }
 

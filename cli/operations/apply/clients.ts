@@ -1,11 +1,12 @@
 // Finds the user's workloads whose connection settings change, and updates them.
 
+import { isDeepStrictEqual } from 'node:util';
 import {
   type Client,
   dryRunOthers,
   filterUnapplied,
   findReconnected,
-  isConnected,
+  findUnfinished,
   isEgressPolicyOf,
   readInstalled,
 } from '../../changes';
@@ -41,24 +42,20 @@ export async function findClients(
   // The API server refuses to change the pods of a Job.
   const manifests = input.applications.filter(({ kind }) => kind !== 'Job');
   const workloads = (await dryRunOthers(kubectl, manifests).catch(ignoreFailure())) ?? [];
-  if (workloads.length === 0) return [];
-  const installed = listReleases(await readInstalled(kubectl, input.manifests));
-  const reconnected = findReconnected(workloads, installed, releases);
-  const clients: Client[] = [];
-  for (const workload of workloads) {
-    const client = reconnected.find((candidate) => candidate.workload === workload);
-    if (client === undefined && hasOldPods(workload.before)) {
-      const connected = releases.filter((release) => isConnected(workload.after, release));
-      clients.push({ workload, objects: [], releases: connected });
-    } else if (client && (await mayUpdate(kubectl, workload.before))) {
-      const [{ before: manifest }] = pairObjects(manifests, [workload.after]);
-      // The Secret of a release changes only by a rotation.
-      const dependencies = input.others
-        .filter((object) => isDependency(object, manifest))
-        .filter((object) => !releases.some((release) => hasSecretOf(release, object)));
-      const objects = [...(await filterUnapplied(kubectl, dependencies)), manifest];
-      clients.push({ ...client, objects });
-    }
+  const edited = workloads.filter(
+    ({ before, after }) => !isDeepStrictEqual(findPodSpec(before), findPodSpec(after)),
+  );
+  const installed = edited.length > 0 ? await readInstalled(kubectl, input.manifests) : [];
+  const clients = findUnfinished(workloads, releases);
+  for (const client of findReconnected(edited, listReleases(installed), releases)) {
+    if (!(await mayUpdate(kubectl, client.workload.before))) continue;
+    const [{ before: manifest }] = pairObjects(manifests, [client.workload.after]);
+    // The Secret of a release changes only by a rotation.
+    const dependencies = input.others
+      .filter((object) => isDependency(object, manifest))
+      .filter((object) => !releases.some((release) => hasSecretOf(release, object)));
+    const objects = [...(await filterUnapplied(kubectl, dependencies)), manifest];
+    clients.push({ ...client, objects });
   }
   return clients;
 }
@@ -96,20 +93,6 @@ export async function waitForOldPods(
 
 const hasSecretOf = (release: RenderedRelease, object: KubeObject): boolean =>
   object.kind === 'Secret' && isNeededBy(release, object);
-
-function hasOldPods(workload: KubeObject): boolean {
-  switch (workload.kind) {
-    case 'Deployment':
-    case 'StatefulSet':
-      return (workload.status?.updatedReplicas ?? 0) < (workload.status?.replicas ?? 0);
-    case 'DaemonSet': {
-      const { updatedNumberScheduled = 0, currentNumberScheduled = 0 } = workload.status ?? {};
-      return updatedNumberScheduled < currentNumberScheduled;
-    }
-    default:
-      return false;
-  }
-}
 
 async function mayUpdate(kubectl: Kubectl, live: KubeObject): Promise<boolean> {
   if (findManagingTool(live) !== undefined) return false;

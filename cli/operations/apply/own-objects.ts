@@ -80,7 +80,6 @@ export async function findCreatableObjects(
 async function filterMissing(kubectl: Kubectl, objects: readonly KubeObject[]) {
   const read = (items: readonly KubeObject[]) =>
     kubectl.in(undefined).send(items, 'get', '--ignore-not-found').catch(ignoreFailure());
-  if (objects.length === 0) return [];
   const existing = await read(objects);
   if (existing) return subtractObjects(objects, existing);
   const missing: KubeObject[] = [];

@@ -34,11 +34,24 @@ export function findClientRisks(change: Change, before: Manifests, after: Manife
   ]);
 }
 
+/** The NetworkPolicies in the namespaces of all clients, as far as the user may read them. */
+export async function readClientPolicies(
+  kubectl: Kubectl,
+  clients: readonly KubeObject[],
+): Promise<KubeObject[]> {
+  const namespaces = new Set(clients.map(({ metadata }) => metadata.namespace));
+  const lists = [...namespaces].map((namespace) =>
+    kubectl.in(namespace).list('networkpolicies.networking.k8s.io').catch(ignoreFailure()),
+  );
+  return (await Promise.all(lists)).flatMap((policies) => policies ?? []);
+}
+
 /** Like `findClientRisks`, on the cluster. It skips what the user may not read. */
 export async function readClientRisks(
   kubectl: Kubectl,
   change: Change,
   input: Manifests,
+  policies: readonly KubeObject[],
 ): Promise<string[]> {
   const release = change.after;
   const risks = findIngressRisks(change, input);
@@ -49,15 +62,7 @@ export async function readClientRisks(
       .then((keys = []) => !keys.includes(copy.key), ignoreFailure());
     if (isMissing) risks.push(describeSecretRisk(copy));
   }
-  const namespaces = listClients(release, input).map(({ metadata }) => metadata.namespace);
-  for (const namespace of new Set(namespaces)) {
-    const policies = await kubectl
-      .in(namespace)
-      .list('networkpolicies.networking.k8s.io')
-      .catch(ignoreFailure());
-    risks.push(...findEgressRisks(release, policies ?? [], input));
-  }
-  return withoutDuplicates(risks);
+  return withoutDuplicates([...risks, ...findEgressRisks(release, policies, input)]);
 }
 
 const listClients = (release: RenderedRelease, { applications }: Manifests) =>

@@ -18,6 +18,7 @@ import {
   findAvailabilityRisks,
   findKeptServiceSettings,
   findReconnected,
+  findUnfinished,
   type GroupOnCluster,
   isConnected,
   isEgressPolicyOf,
@@ -62,7 +63,7 @@ import {
   readBrokenUrls,
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
-import { findClientRisks, readClientRisks } from './client-risks';
+import { findClientRisks, readClientPolicies, readClientRisks } from './client-risks';
 import { findMissingObjectRisks } from './references';
 
 export interface Comparison {
@@ -126,11 +127,14 @@ function findClients(
     ({ after }) => !refused.some(({ change }) => isConnected(after, change.after)),
   );
   const releases = listReleases(input.manifests);
-  return findReconnected(workloads, listReleases(installed), releases).map((client) => {
-    const [{ before: manifest }] = pairObjects(input.applications, [client.workload.after]);
-    const policies = unapplied.filter((object) => isEgressPolicyOf(object, manifest));
-    return { ...client, objects: [...policies, manifest] };
-  });
+  const reconnected = findReconnected(workloads, listReleases(installed), releases).map(
+    (client) => {
+      const [{ before: manifest }] = pairObjects(input.applications, [client.workload.after]);
+      const policies = unapplied.filter((object) => isEgressPolicyOf(object, manifest));
+      return { ...client, objects: [...policies, manifest] };
+    },
+  );
+  return [...reconnected, ...findUnfinished(workloads, releases)];
 }
 
 /** One apply of a release together with a client is not enough if that would lock the client out. */
@@ -173,9 +177,10 @@ export async function diffCluster(
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
   for (const release of listReleases(after))
     findings.push(...(await findMissingObjectRisks(kubectl, release, changes, input.others)));
+  const policies = await readClientPolicies(kubectl, listClients(input));
   for (const plan of listPossiblePlans(changes)) {
     const lockouts = await findLockoutRisks(kubectl, plan);
-    const clientRisks = await readClientRisks(kubectl, plan.change, input);
+    const clientRisks = await readClientRisks(kubectl, plan.change, input, policies);
     findings.push(...toFindings('warning', [...lockouts, ...clientRisks], plan));
     findings.push(...(await findAvailabilityRisks(kubectl, plan, before)));
   }

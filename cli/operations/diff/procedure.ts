@@ -21,8 +21,8 @@ export interface Procedure {
 interface OwnFile {
   readonly path: string;
   readonly objects: readonly KubeObject[];
-  /** Undefined unless they are all in the namespace of a release that changes. */
-  readonly home?: RenderedRelease;
+  /** Where to apply them. Undefined if that could reach another environment. */
+  readonly home?: { readonly namespace?: string };
 }
 
 export const listOwnObjects = (steps: readonly Step[]): KubeObject[] =>

@@ -63,10 +63,10 @@ function listInstalls(changes: Changes): Rollout[] {
 }
 
 /** The whole plan of each release that is new or has a possible change. New ones go first. */
-function listRollouts(comparison: Comparison): Rollout[] {
+function listRollouts(comparison: Comparison, isWhole: boolean): Rollout[] {
   const { changes, clients, installed } = comparison;
   const updates = changes.plans
-    .filter((plan) => plan.verdict !== 'impossible' && isAffected(plan, comparison))
+    .filter((plan) => plan.verdict !== 'impossible' && (isWhole || isAffected(plan, comparison)))
     .map((plan): Rollout => ({ release: plan.change.after, steps: plan.steps, plan }));
   return [...listInstalls(changes), ...updates].map((rollout) => {
     const { release } = rollout;
@@ -88,12 +88,17 @@ function isPlainApply({ plan, steps }: Rollout): boolean {
   return !actions.some((action) => action.kind === 'apply' && action.serverSide);
 }
 
-/** @returns the procedures in their order, and the changed objects that none of them applies */
+/**
+ * @param options.isWhole whether to deploy all of the input, also the parts that do not change a
+ * release, as a script in place of `kubectl apply` must
+ * @returns the procedures in their order, and the changed objects that none of them applies
+ */
 export function listProcedures(
   comparison: Comparison,
   input: Manifests,
+  { isWhole = false } = {},
 ): { procedures: Procedure[]; leftOut: KubeObject[] } {
-  const rollouts = listRollouts(comparison);
+  const rollouts = listRollouts(comparison, isWhole);
   const reconnected = listOwnObjects(rollouts.flatMap(({ steps }) => steps));
   const unaffected = comparison.changes.plans
     .filter((plan) => plan.verdict === 'rolls' && !isAffected(plan, comparison))
@@ -102,7 +107,10 @@ export function listProcedures(
     ...unaffected,
     ...rollouts.filter(isPlainApply).map(({ release }) => release),
   ];
-  const ownFiles = input.files.map((file) => ({ ...file, home: findHome(file.objects, rollouts) }));
+  const ownFiles = input.files.map((file) => ({
+    ...file,
+    home: findHome(file.objects, rollouts) ?? (isWhole ? {} : undefined),
+  }));
   const procedures: Procedure[] = [];
   for (const { release, steps, plan } of rollouts) {
     const scope = findScope(input, release, plainReleases, reconnected);
@@ -119,10 +127,12 @@ export function listProcedures(
       ownFiles,
     };
   }
-  const timings = sortOwnObjects(procedures, comparison, input);
+  const sorted = sortOwnObjects(procedures, comparison, input);
+  const { before, after = [], leftOut = [] } = sorted;
+  const timings = isWhole ? { before, after: [...after, ...leftOut] } : sorted;
   return {
     procedures: withOwnObjects(procedures, timings, chooseQualifier(comparison, input)),
-    leftOut: timings.leftOut ?? [],
+    leftOut,
   };
 }
 
@@ -140,13 +150,15 @@ function mergeSteps(first: readonly Step[], second: readonly Step[]): Step[] {
   ];
 }
 
-/** Finds a release whose namespace has all of the user's objects in a file. */
+/** The one namespace of all of the user's objects in a file, if there is such. */
 function findHome(objects: readonly KubeObject[], rollouts: readonly Rollout[]) {
-  const others = objects.filter((object) => !hasReleaseLabel(object));
-  const isHome = (release: RenderedRelease) => {
-    // Only the file of a release shows where an object without a namespace belongs.
-    const fallback = objects.some((object) => release.owns(object)) ? release.namespace : undefined;
-    return others.every(({ metadata }) => (metadata.namespace ?? fallback) === release.namespace);
-  };
-  return rollouts.map(({ release }) => release).find(isHome);
+  // Only the file of a release shows where an object without a namespace belongs.
+  const owner = rollouts.find(({ release }) => objects.some((object) => release.owns(object)));
+  const [namespace, ...more] = new Set(
+    objects
+      .filter((object) => !hasReleaseLabel(object))
+      .map(({ metadata }) => metadata.namespace ?? owner?.release.namespace),
+  );
+  const isKnown = namespace !== undefined || rollouts.some(({ release }) => !release.namespace);
+  return more.length === 0 && isKnown ? { namespace } : undefined;
 }

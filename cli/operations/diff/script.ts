@@ -6,6 +6,7 @@ import {
   formatCommands,
   listFunctions,
   listTexts,
+  type Plan,
   prerequisite,
   type Step,
 } from '../../changes';
@@ -61,20 +62,37 @@ export function formatScript(comparison: Comparison, input: Manifests): string {
   const summary = formatSummary(comparison, input);
   if (comparison.findings.some(({ kind }) => kind === 'impossible'))
     throw new NeedsAttentionError(`no script can make this change.\n\n${summary}`);
-  const warnings = listTexts(comparison.findings, 'warning').map((text) =>
-    prerequisite(`Read this warning: ${text}`),
-  );
-  const { procedures } = listProcedures(comparison, input);
+  const { procedures } = listProcedures(comparison, input, { isWhole: true });
   const blocks: string[] = [];
   let number = 0;
   for (const procedure of procedures) {
     blocks.push(defineKube(procedure.releases[0].namespace));
-    for (const step of number === 0 ? [...warnings, ...procedure.steps] : procedure.steps)
+    for (const step of withWarnings(procedure, comparison, number === 0))
       blocks.push(formatStep(step, ++number, procedure));
   }
   const head = `#!/bin/sh\n# shellcheck disable=SC2016\n${comment(`${summary}\n\n${USAGE}`)}`;
   const main = ['main() {', ...indent(blocks.join('\n\n').split('\n')), '  trap - EXIT', '}'];
   return `${[head, main.join('\n'), ...listFunctions(blocks), FRAME, 'main'].join('\n\n')}\n`;
+}
+
+/** A release's warnings follow its new passwords, because one may ask for a copy of those. */
+function withWarnings(
+  { releases, steps }: Procedure,
+  { findings }: Comparison,
+  isFirst: boolean,
+): Step[] {
+  const toSteps = (isDue: (plan?: Plan) => boolean) =>
+    listTexts(
+      findings.filter(({ plan }) => isDue(plan)),
+      'warning',
+    ).map((text) => prerequisite(`Read this warning: ${text}`));
+  const position = steps.findLastIndex(({ id }) => id === 'create-secrets') + 1;
+  return [
+    ...toSteps((plan) => isFirst && plan === undefined),
+    ...steps.slice(0, position),
+    ...toSteps((plan) => releases.some(({ title }) => title === plan?.change.after.title)),
+    ...steps.slice(position),
+  ];
 }
 
 const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);

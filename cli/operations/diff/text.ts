@@ -78,7 +78,7 @@ function formatVerdict(plan: Plan, report: Report): string {
   if (plan.verdict === 'impossible') return formatObstacles(plan);
   const findings = report.findings.filter((finding) => !finding.plan || finding.plan === plan);
   const lockedOut = listCutOff(plan, report)
-    .filter((client) => !canGoFirst(client, plan.change))
+    .filter((client) => !goesFirst(client, plan, report))
     .map(({ after }) => after);
   return section(formatHeadline(plan.change.before.title, findings), [
     ...describeCost(plan, { moreDataRisks: listTexts(findings, 'dataRisk'), lockedOut }),
@@ -95,6 +95,11 @@ function listCutOff(plan: Plan, report: Report): Pair[] {
   return findClients(plan, report).filter((client) => losesConnection(client, plan.change));
 }
 
+function goesFirst(workload: Pair, { change }: Plan, { clients }: Report): boolean {
+  const client = clients.find((candidate) => candidate.workload === workload);
+  return client?.worksAlready ?? canGoFirst(workload, change);
+}
+
 function formatWarnings(findings: readonly Finding[], plan: Plan | undefined): string[] {
   const own = findings.filter((finding) => finding.plan === plan);
   return listTexts(own, 'warning').map((text) => item('Warning:  ', text));
@@ -106,7 +111,7 @@ function describeClients(plan: Plan, report: Report): string {
   if (clients.length === 0) return `${need}no connected workload was found`;
   const restarting = clients.filter(changesPodTemplate).map(({ after }) => after);
   const early = listCutOff(plan, report)
-    .filter((client) => canGoFirst(client, plan.change))
+    .filter((client) => goesFirst(client, plan, report))
     .map(({ after }) => after);
   const order =
     early.length > 0 ? `; finish the rollout of ${listTitles(early, report.qualifier)} first` : '';

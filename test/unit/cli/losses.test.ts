@@ -284,11 +284,9 @@ test('names the egress policy that a client loses, but not one that is replaced'
 test('on the cluster, names both until the Secret has the key and the policy is gone', async () => {
   const [before, after] = [renderWorker({ egress: true }, 'jobs'), renderWorker({}, 'jobs')];
   const [{ change }] = diffFiles(before, after).changes.plans;
-  const readRisks = (key: string, items: object[]) => {
-    fakeKubectl(({ line }) =>
-      line.includes('secret') ? `keys: ${key}` : JSON.stringify({ items }),
-    );
-    return readClientRisks(new Kubectl({}), change, after);
+  const readRisks = (key: string, policies: typeof before.others) => {
+    fakeKubectl(() => `keys: ${key}`);
+    return readClientRisks(new Kubectl({}), change, after, policies);
   };
   expect(await readRisks('web-password', before.others)).toEqual([
     expect.stringContaining('worker-password'),

@@ -201,3 +201,37 @@ test('a patched memory limit is judged like the prop', async () => {
   expect(code).toBe(2);
   expect(output).toMatch(/Data: +at risk.*used_memory/s);
 });
+
+test('a client of two releases leaves its users before either of them removes one', async () => {
+  const { applies } = await diff((chart, isEdited) => {
+    const web = addWeb(chart);
+    const users = isEdited ? [] : [{ name: 'orders', keys: ['*'] }];
+    for (const name of ['cache', 'queue']) {
+      const redis = new Redis(chart, name, { auth: Auth.fromSecret(name, { users }) });
+      redis.connect(web, { prefix: `${name.toUpperCase()}_`, user: users.at(0)?.name });
+    }
+  });
+  const appliesRelease = applies.map((command) => listApplied(command).some(hasReleaseLabel));
+  expect(appliesRelease).toEqual([false, true, true]);
+});
+
+test.each(['nothing', 'rolls', 'stepsAndClient'] as const)(
+  'a script applies every changed object, also outside the namespace of a release (%s)',
+  async (edit) => {
+    const directories = [false, true].map((isEdited) =>
+      synthesize((app) => {
+        const edits = { queue: edit, changesSettings: true, labelsWeb: true };
+        addEnvironment(new Chart(app, 'shop', { namespace: 'shop' }), edits, isEdited);
+        addWeb(new Chart(app, 'mail', { namespace: 'mail' })).metadata.addLabel(
+          'new',
+          `${isEdited}`,
+        );
+      }),
+    );
+    const [before, after] = directories.map(readObjects);
+    const changed = after.filter((object) => !before.some((old) => isDeepStrictEqual(old, object)));
+    const { output = '' } = await run(['diff', '--script', ...directories]);
+    const commands = output.match(/(?<=^ +)apply_manifests .*/gm) ?? [];
+    expect(commands.flatMap(listApplied)).toEqual(expect.arrayContaining(changed));
+  },
+);
