@@ -2,6 +2,7 @@ import type { Chart } from 'cdk8s';
 import type { Redis as Client } from 'ioredis';
 import { Redis, type RedisProps } from '../../../lib';
 import type { ConnectionOptions, Load, LoadOptions } from '../load';
+import { ofKind } from '../manifests';
 import type { Pod } from './kubelet';
 import { until } from './poll';
 import { LocalWorkloads, type WorkloadsProps } from './workloads';
@@ -31,7 +32,10 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
   }
 
   get masterName(): string {
-    return /sentinel monitor (\S+)/.exec(JSON.stringify(this.manifests))?.[1] ?? 'redis';
+    const conf = ofKind(this.manifests, 'ConfigMap')
+      .map(({ data }) => data['sentinel.conf'])
+      .join('');
+    return /sentinel monitor (\S+)/.exec(conf)?.[1] ?? 'redis';
   }
 
   /** How often a Sentinel has found the master down by quorum. An ordered failover skips that. */
