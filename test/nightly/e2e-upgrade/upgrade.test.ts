@@ -1,6 +1,8 @@
 // An upgrade of the library and its way back, from the manifests of the last published version.
 // Old and new scripts run side by side meanwhile.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Engine } from '../../../lib';
 import { listRestarts, readBaseline, renderCurrent } from '../../../tools/package/baseline';
 import { GENTLE, sessionWith } from '../../support/e2e/cli-session';
@@ -9,16 +11,20 @@ import { ShardedRelease } from '../../support/e2e/sharded-release';
 import { SingleServerRelease } from '../../support/e2e/single-server-release';
 
 describe.each([
-  ['one server', SingleServerRelease, Engine.redis('8.2')],
-  ['three members', SentinelRelease, Engine.redis('8.2')],
-  ['shards', ShardedRelease, Engine.valkey('9.1')],
-] as const)('%s:', (name, Release, defaultEngine) => {
+  ['one server', 'kubectl', SingleServerRelease, Engine.redis('8.2')],
+  ['three members', 'kubectl', SentinelRelease, Engine.redis('8.2')],
+  ['three members', 'apply', SentinelRelease, Engine.redis('8.2')],
+  ['shards', 'kubectl', ShardedRelease, Engine.valkey('9.1')],
+] as const)('%s, by %s:', (name, tool, Release, defaultEngine) => {
   // The engine only labels the figures. The manifests name their own images.
   const release = new Release(defaultEngine);
-  const { step } = sessionWith(release, {});
+  const { step, folder, command } = sessionWith(release, {});
 
   async function deploy(manifests: object[]): Promise<void> {
-    await release.kubectl('apply --validate=false --openapi-patch=false -f -', ...manifests);
+    const file = join(folder, 'manifests.json');
+    writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: manifests }));
+    if (tool === 'apply') await command('apply', file, '--yes');
+    else await release.kubectl(`apply --validate=false --openapi-patch=false -f ${file}`);
     await release.rolledOut();
     await release.locate();
     await release.settled(300);
@@ -35,7 +41,7 @@ describe.each([
   ] as const)
     step(`${direction} loses nothing`, async () => {
       const change = () => deploy(render(name));
-      const report = await release.underLoad(`${name}, ${direction}`, change, GENTLE);
+      const report = await release.underLoad(`${name}, ${direction} by ${tool}`, change, GENTLE);
       // Right after a release, the baseline is this version, and nothing restarts.
       const isMasterNew = listRestarts(name).some((each) => each.startsWith('StatefulSet'));
       expect(report).toMatchObject({ isMasterNew, lost: 0, setbacks: [] });
