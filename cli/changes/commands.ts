@@ -5,6 +5,7 @@ import { cliCommand, commandLine, kubectlLine } from '../command-lines';
 import { objectReference, podSelector } from '../kube';
 import type { Action } from '../topology';
 import type { Step } from './steps';
+import { MOVE_ANNOTATION } from './volume-moves';
 
 const TIMEOUT = '--timeout=15m';
 
@@ -47,7 +48,11 @@ function formatAction(action: Action, place: Place): string[] {
   switch (action.kind) {
     case 'kubectl':
       return [kubectl(...action.args)];
-    case 'apply':
+    case 'apply': {
+      const mark = (group: string) =>
+        kubectl('annotate', 'statefulset', group, '--overwrite', `${MOVE_ANNOTATION}=true`);
+      return [...place.formatApply(action), ...(action.movingGroups ?? []).map(mark)];
+    }
     case 'apply-own':
       return place.formatApply(action);
     case 'old-pods': {
@@ -99,7 +104,7 @@ const FUNCTIONS = new Map(
 );
 
 /** The first word of a command: after a line's start, `; ` or `&& `. */
-const CALLED_NAME = /(?<=^ *|; |&& )\w+/gm;
+const CALLED_NAME = /(?<=^ *\(?|; |&& )\w+/gm;
 
 const withoutComments = (text: string): string => text.replaceAll(/^ *#.*\n/gm, '');
 

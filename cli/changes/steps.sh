@@ -99,6 +99,13 @@ is_on_empty_dir() {
   [ -n "$volume" ]
 }
 
+# list_default_classes: Kubernetes takes the newest, which is the last.
+list_default_classes() {
+  annotation='metadata.annotations.storageclass\.kubernetes\.io/is-default-class'
+  kube get storageclasses --sort-by=.metadata.creationTimestamp \
+    -o "jsonpath={.items[?(@.$annotation==\"true\")].metadata.name}"
+}
+
 # has_old_claim POD: whether its PVC differs from the StatefulSet's template.
 has_old_claim() {
   claim=$(field "pvc/data-$1" \
@@ -106,13 +113,17 @@ has_old_claim() {
   template='{.spec.volumeClaimTemplates[0].spec'
   wanted=$(field "statefulset/${1%-*}" \
     "$template.storageClassName} $template.accessModes} $template.resources.requests}") || exit
-  if [ -z "${wanted%% *}" ]; then
-    annotation='metadata.annotations.storageclass\.kubernetes\.io/is-default-class'
-    classes=$(kube get storageclasses --sort-by=.metadata.creationTimestamp \
-      -o "jsonpath={.items[?(@.$annotation==\"true\")].metadata.name}") || exit
-    wanted=${classes##* }$wanted
+  [ -n "$claim" ] || return
+  if [ -n "${wanted%% *}" ]; then
+    [ "$claim" != "$wanted" ]
+  elif classes=$(list_default_classes 2> /dev/null); then
+    [ "$claim" != "${classes##* }$wanted" ]
+  else
+    # Without the right to list classes, any PVC from before the move may have another one.
+    by_age=$(kube get "statefulset/${1%-*}" "pvc/data-$1" \
+      --sort-by=.metadata.creationTimestamp -o 'jsonpath={.items[*].kind}') || exit
+    [ "${by_age%% *}" != StatefulSet ]
   fi
-  [ -n "$claim" ] && [ "$claim" != "$wanted" ]
 }
 
 # delete_volume POD
@@ -135,8 +146,7 @@ replace_volume() {
 
 # replace_volumes POD...
 replace_volumes() {
-  # This mark shows diff and apply an unfinished move. With a new value, the controller also tries
-  # again now, if a quota has made it back off.
+  # With a new value, the controller tries again now, if a quota has made it back off.
   kube annotate statefulset "${1%-*}" --overwrite "cdk8s-redis-ha/moving-volumes=$(date +%s)"
   # A PVC that never got a volume, as after a wrong StorageClass, has no data.
   for pod in "$@"; do
@@ -253,20 +263,27 @@ lacks_descriptor() {
   [ -n "$descriptor" ] && [ "$descriptor" != "$2" ]
 }
 
-# is_refused COMMAND...: whether that apply would change an immutable field.
-is_refused() {
-  case $("$@" --dry-run=server 2>&1) in
-    *' is invalid'*) return 0 ;;
+# is_server_side FLAG...: whether these manifests were deployed with a server-side apply.
+is_server_side() {
+  managers=$(kubectl get "$@" --ignore-not-found --show-managed-fields \
+    -o 'jsonpath={..managedFields[?(@.operation=="Apply")].manager}') || exit
+  case " $managers " in
+    *' kubectl '*) return 0 ;;
     *) return 1 ;;
   esac
 }
 
 # apply_manifests FLAG...: a client-side apply cannot remove a field that a server-side one has set.
 apply_manifests() {
-  managers=$(kubectl get "$@" --ignore-not-found --show-managed-fields \
-    -o 'jsonpath={..managedFields[?(@.operation=="Apply")].manager}')
-  case " $managers " in
-    *' kubectl '*) kubectl apply "$@" --server-side --force-conflicts ;;
-    *) kubectl apply "$@" ;;
+  if is_server_side "$@"; then set -- "$@" --server-side --force-conflicts; fi
+  kubectl apply "$@"
+}
+
+# is_refused FLAG...: whether `apply_manifests` would change an immutable field.
+is_refused() {
+  if is_server_side "$@"; then set -- "$@" --server-side --force-conflicts; fi
+  case $(kubectl apply "$@" --dry-run=server 2>&1) in
+    *' is invalid'*) return 0 ;;
+    *) return 1 ;;
   esac
 }

@@ -256,8 +256,10 @@ const CHANGE = {
     // A client-side apply would merge the old and new selectors of another owner's Services, so a
     // server-side apply comes first. The client-side apply then records the last-applied
     // configuration, without which later applies could not remove fields.
-    actions: ({ takesOver }) =>
-      takesOver ? [{ kind: 'apply', serverSide: true }, { kind: 'apply' }] : [{ kind: 'apply' }],
+    actions: ({ takesOver, movingGroups }) => [
+      ...(takesOver ? [{ kind: 'apply', serverSide: true, movingGroups } as const] : []),
+      { kind: 'apply', movingGroups },
+    ],
   },
   'replace-volumes': {
     ...REPLACE_VOLUMES,

@@ -18,6 +18,7 @@ import {
   changedJobs,
   missingSecrets,
   movedPasswords,
+  needsNewVolumes,
   servicesWithNewClass,
 } from './predicates';
 
@@ -43,6 +44,8 @@ export interface Subject {
   /** The pods whose PVCs get that size. */
   readonly toExpand: readonly string[];
   readonly toReplace: readonly MemberVolume[];
+  /** All StatefulSets of the release, if it moves to another kind of volume. */
+  readonly movingGroups: readonly string[];
   /** The pods that have a PVC after the change. */
   readonly podsWithClaims: readonly string[];
   /** The PVCs that the members get, and that may hold data from before their emptyDirs. */
@@ -92,6 +95,7 @@ export function describeSubject(change: Change): Subject {
     toExpand: state?.toExpand ?? before.memberNames,
     toReplace:
       state?.toReplace ?? pods.map((pod) => ({ pod, isOnEmptyDir: !before.claimTemplate })),
+    movingGroups: isMove(change) ? after.groups.map(({ group }) => group) : [],
     podsWithClaims: after.claimTemplate ? pods : [],
     earlierClaims: state ? listEarlierClaims(state) : pods.map(claimName),
     unusedClaims: listUnusedClaims(change).filter(exists),
@@ -106,6 +110,12 @@ export function describeSubject(change: Change): Subject {
     // A migration takes over the Services of its source.
     takesOver: live.takesOver === true || endsMigration(change),
   };
+}
+
+function isMove(change: Change): boolean {
+  const states = [...(change.live.groups?.values() ?? [])];
+  if (states.length > 0) return states.some((state) => state.isMove);
+  return change.after.claimTemplate !== undefined && needsNewVolumes(change);
 }
 
 const selectMembers = (groups: readonly RenderedRelease[]): string =>

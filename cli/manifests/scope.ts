@@ -61,39 +61,43 @@ function findPath({ path, files }: Manifests, release: RenderedRelease): string 
 export const spansNamespaces = (objects: readonly KubeObject[]) =>
   new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? [])).size > 1;
 
-interface ApplyOptions {
-  readonly flags?: readonly string[];
-  /** A script chooses between a client-side and a server-side apply, as the objects were applied. */
-  readonly isScript?: boolean;
+/** kubectl refuses --namespace if an object is in another one. */
+const findNamespace = ({ manifests, others }: Scope, releaseNamespace: string | undefined) =>
+  spansNamespaces([...manifests, ...others]) ? undefined : releaseNamespace;
+
+function listSourceFlags({ path, isReleaseFile, selector }: Scope): string[] {
+  const files = isReleaseFile ? ['-f', '-'] : [...(isDirectory(path) ? ['-R'] : []), '-f', path];
+  return selector ? ['-l', selector, ...files] : files;
 }
 
 export function formatKubectlApply(
-  { path, isReleaseFile, manifests, others, selector }: Scope,
+  scope: Scope,
   releaseNamespace: string | undefined,
-  { flags = [], isScript = false }: ApplyOptions = {},
+  flags: readonly string[] = [],
 ): string {
-  // kubectl refuses --namespace if an object is in another one.
-  const namespace = spansNamespaces([...manifests, ...others]) ? undefined : releaseNamespace;
-  const mode = manifests.some(needsServerSideApply) ? SERVER_SIDE : flags;
-  const labels = selector ? ['-l', selector] : [];
-  if (isReleaseFile) {
-    const apply = kubectlLine(namespace, 'apply', ...mode, ...labels, '-f', '-');
-    return `${cliCommand(undefined, 'synth', path)} | ${apply}`;
-  }
-  const files = [...labels, ...(isDirectory(path) ? ['-R'] : []), '-f', path];
-  if (isScript && mode.length === 0)
-    return commandLine('apply_manifests', ...targetFlags(namespace), ...files);
-  return kubectlLine(namespace, 'apply', ...mode, ...files);
+  const mode = scope.manifests.some(needsServerSideApply) ? SERVER_SIDE : flags;
+  const namespace = findNamespace(scope, releaseNamespace);
+  const apply = kubectlLine(namespace, 'apply', ...mode, ...listSourceFlags(scope));
+  return scope.isReleaseFile ? `${cliCommand(undefined, 'synth', scope.path)} | ${apply}` : apply;
 }
 
-/** The command that applies the user's own objects in a path, and no release. */
-export const formatApplyOthers = (
-  path: string,
-  namespace: string | undefined,
-  options?: ApplyOptions,
-) =>
-  formatKubectlApply(
-    { path, isReleaseFile: false, manifests: [], others: [], selector: `!${RELEASE_LABEL}` },
-    namespace,
-    options,
+/** Calls a function of changes/steps.sh with the flags with which kubectl reads a scope. */
+export const formatScopeCall = (
+  name: string,
+  scope: Scope,
+  releaseNamespace: string | undefined,
+): string =>
+  commandLine(
+    name,
+    ...targetFlags(findNamespace(scope, releaseNamespace)),
+    ...listSourceFlags(scope),
   );
+
+/** The user's own objects in a path, and no release. */
+export const scopeOfOthers = (path: string): Scope => ({
+  path,
+  isReleaseFile: false,
+  manifests: [],
+  others: [],
+  selector: `!${RELEASE_LABEL}`,
+});

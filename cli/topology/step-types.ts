@@ -10,8 +10,13 @@ import type { SecretKey } from '../release';
  */
 export type Action =
   | { readonly kind: 'kubectl'; readonly args: readonly string[] }
-  /** Applies the release. With `serverSide`, it takes fields from other owners. */
-  | { readonly kind: 'apply'; readonly serverSide?: boolean }
+  | {
+      readonly kind: 'apply';
+      /** Whether it takes fields from other owners. */
+      readonly serverSide?: boolean;
+      /** The StatefulSets to mark, so that a later run finds an unfinished move of their volumes. */
+      readonly movingGroups?: readonly string[];
+    }
   /** Applies these objects of the user. */
   | { readonly kind: 'apply-own'; readonly objects: readonly KubeObject[] }
   /** Waits until a workload has only new pods. `consequence` says what a failure means for it. */

@@ -42,6 +42,7 @@ const SUBJECT: Subject = {
   volumeSize: '@size@',
   toExpand: ['@pods@'],
   toReplace: [{ pod: '@pods@', isOnEmptyDir: false }],
+  movingGroups: [],
   podsWithClaims: ['@pods@'],
   earlierClaims: ['data-@name@-0 and so on'],
   unusedClaims: ['data-@unused-pods@'],

@@ -15,15 +15,13 @@ import { addPassword } from './secrets';
 import type { Context, Task } from './task';
 import { replaceVolumes } from './volume-replacement';
 
-/** @param isMove whether members get another kind of volume */
 export function toTasks(
   context: Context,
   steps: readonly Step[],
   manifests: readonly KubeObject[],
-  isMove: boolean,
 ): Task[] {
   const isHeld = steps.some(({ holdsRollout }) => holdsRollout);
-  const applied = isHeld ? manifests.map((object) => holdRollout(object, isMove)) : manifests;
+  const applied = isHeld ? manifests.map(holdRollout) : manifests;
   return steps.map((step): Task => {
     const { text, title, needs, isRoutine, phase } = step;
     if (step.isManual) return { text, isPrerequisite: phase === 'prepare' };
@@ -46,16 +44,19 @@ const describeWayBack = (backupId: unknown): string =>
   guide('operate/roll-back-an-upgrade');
 
 /** With the strategy `OnDelete`, a pod gets the new template only when it is deleted. */
-function holdRollout(object: KubeObject, isMove: boolean): KubeObject {
+function holdRollout(object: KubeObject): KubeObject {
   if (object.kind !== 'StatefulSet') return object;
-  const held = { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } };
-  if (!isMove) return held;
+  return { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } };
+}
+
+function markMove(object: KubeObject, groups: readonly string[] = []): KubeObject {
+  if (object.kind !== 'StatefulSet' || !groups.includes(object.metadata.name)) return object;
   // With a new value, the controller tries again now, if a quota has made it back off.
   const annotations = {
     ...object.metadata.annotations,
     [MOVE_ANNOTATION]: new Date().toISOString(),
   };
-  return { ...held, metadata: { ...object.metadata, annotations } };
+  return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
 async function applyManifests({ kubectl }: Context, manifests: readonly KubeObject[]) {
@@ -74,9 +75,11 @@ function perform(
   switch (action.kind) {
     case 'kubectl':
       return kubectl.run(action.args, { seconds: timeoutSeconds });
-    case 'apply':
-      if (action.serverSide) return kubectl.in(undefined).apply(manifests, ...SERVER_SIDE);
-      return applyManifests(context, manifests);
+    case 'apply': {
+      const marked = manifests.map((object) => markMove(object, action.movingGroups));
+      if (action.serverSide) return kubectl.in(undefined).apply(marked, ...SERVER_SIDE);
+      return applyManifests(context, marked);
+    }
     case 'apply-own':
       return applyOwnObjects(kubectl, action.objects);
     case 'old-pods':

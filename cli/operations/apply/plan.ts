@@ -110,7 +110,6 @@ export async function planApply(
   });
   const takesOverSource = plan !== undefined && endsMigration(plan.change);
   const afterward = steps.filter(({ phase }) => phase === 'afterward');
-  const isMove = groups.some(({ state }) => state.isMove);
   const tasks = [
     ...checkExistingClaims,
     // A migration is meant to end by replacing the objects of its source, whose data it has copied.
@@ -121,7 +120,7 @@ export async function planApply(
     ...createBackupClaims,
     ...limitSourceServices,
     ...(takesOverSource ? sourcePolicyTasks(context, before) : []),
-    ...toTasks(context, difference(steps, afterward), manifests, isMove),
+    ...toTasks(context, difference(steps, afterward), manifests),
     ...restoreMinReplicas.flat(),
     ...backupTasks(context, [...managed, ...running], after),
     ...ownObjectTasks(context, workloads),

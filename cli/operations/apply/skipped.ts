@@ -11,7 +11,12 @@ import {
   objectTitle,
   usedSecrets,
 } from '../../kube';
-import { formatApplyOthers, type Manifests, staysInNamespace } from '../../manifests';
+import {
+  formatKubectlApply,
+  type Manifests,
+  scopeOfOthers,
+  staysInNamespace,
+} from '../../manifests';
 import type { RenderedRelease } from '../../release';
 
 /**
@@ -20,7 +25,7 @@ import type { RenderedRelease } from '../../release';
  */
 export function adviseApplySkipped(input: Manifests, release: RenderedRelease): string {
   if (!staysInNamespace(input, release)) return '.';
-  return `: \`${formatApplyOthers(input.path, release.namespace)}\``;
+  return `: \`${formatKubectlApply(scopeOfOthers(input.path), release.namespace)}\``;
 }
 
 /**

@@ -1,8 +1,9 @@
 // The steps that `diff` prints for a release, with the files that they apply.
 
+import { needsServerSideApply } from '../../../lib/internal';
 import type { ApplyAction, Place, Plan, Step } from '../../changes';
 import { type KubeObject, SERVER_SIDE } from '../../kube';
-import { formatApplyOthers, formatKubectlApply, type Scope } from '../../manifests';
+import { formatKubectlApply, formatScopeCall, type Scope, scopeOfOthers } from '../../manifests';
 import type { RenderedRelease } from '../../release';
 
 /** The steps of one release, or of several in one namespace that share a plain apply. */
@@ -36,12 +37,22 @@ export function toPlace(
 ): Place {
   const { name, namespace } = release;
   function formatApply(action: ApplyAction): string[] {
+    // In a subshell, because the function exits on a failure.
     if (action.kind === 'apply-own')
       return ownFiles
         .filter(({ objects }) => objects.some((object) => action.objects.includes(object)))
-        .map(({ path, home }) => formatApplyOthers(path, home?.namespace, { isScript }));
-    const flags = action.serverSide ? SERVER_SIDE : [];
-    return scope ? [formatKubectlApply(scope, namespace, { flags, isScript })] : [];
+        .map(
+          ({ path, home }) =>
+            `(${formatScopeCall('apply_manifests', scopeOfOthers(path), home?.namespace)})`,
+        );
+    if (scope === undefined) return [];
+    const isServerSide = action.serverSide || scope.manifests.some(needsServerSideApply);
+    if (isServerSide) return [formatKubectlApply(scope, namespace, SERVER_SIDE)];
+    return [
+      isScript
+        ? formatScopeCall('apply_manifests', scope, namespace)
+        : formatKubectlApply(scope, namespace),
+    ];
   }
   return { name, namespace, isScript, formatApply };
 }

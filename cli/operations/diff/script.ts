@@ -13,7 +13,7 @@ import {
 import { commandLine, quoteForShell } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { wrapped } from '../../layout';
-import { formatKubectlApply, type Manifests } from '../../manifests';
+import { formatScopeCall, type Manifests } from '../../manifests';
 import { printable } from '../../untrusted-text';
 import type { Comparison } from './compare';
 import { type Procedure, toPlace } from './procedure';
@@ -122,7 +122,7 @@ function formatCondition({ onlyIf }: Step, { releases: [release], scope }: Proce
     case undefined:
       return [];
     case 'apply-is-refused':
-      return scope ? [`is_refused ${formatKubectlApply(scope, namespace)}`] : [];
+      return scope ? [formatScopeCall('is_refused', scope, namespace)] : [];
     case 'not-applied': {
       const descriptor = statefulSet.spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION];
       return [commandLine('lacks_descriptor', group, descriptor ?? '')];

@@ -110,6 +110,14 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
     expect(runScript(shell, '', '1', '2').status).toBe(0);
   });
 
+  test('objects from a server-side apply are tried and applied on the server', async () => {
+    await writeScript(WITH_USER, { storage: RedisStorage.emptyDir() });
+    const answers = `*managedFields*) printf kubectl ;; *--server-side*--dry-run*) echo 'x is invalid' ;;`;
+    const { changes } = runScript(shell, answers, '1');
+    expect(changes).toContainEqual(expect.stringContaining('--cascade=orphan'));
+    expect(changes.filter((line) => /^apply (?!.*--server-side)/.test(line))).toEqual([]);
+  });
+
   test('a stale count of ready members deletes no volume', async () => {
     await writeScript({}, inClass('fast'));
     const answers = `*eplicas*) printf 3 ;; *observedGeneration*) printf 1/a ;; *generation*) printf 1 ;;

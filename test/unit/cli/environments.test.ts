@@ -60,10 +60,12 @@ function expectStepsStayAtHome(output: string): void {
   let namespace = 'none';
   for (const line of output.split('\n')) {
     namespace = /^(?:Steps for|After the rollout).* in (\w+)/.exec(line)?.[1] ?? namespace;
-    if (!/^ +(kubectl|npx) /.test(line)) continue;
+    if (!/^( {7}\(?| {2})(kubectl -n|npx|apply_manifests) /.test(line)) continue;
     expect(line).toMatch(new RegExp(`-n ${namespace}\\b|servicemonitor/${namespace}-`));
-    if (!line.includes(' apply ')) continue;
-    const namespaces = listApplied(line).map(({ metadata }) => metadata.namespace);
+    if (!/ apply |apply_manifests/.test(line)) continue;
+    const namespaces = listApplied(line.replace(/\)$/, '')).map(
+      ({ metadata }) => metadata.namespace,
+    );
     expect([...new Set(namespaces)]).toEqual([namespace]);
   }
 }
@@ -116,7 +118,7 @@ test.each<[Layout, string, number]>([
   'a renamed Secret with %s and a second release %s has %i applies',
   async (layout, name, count) => {
     const output = await checkEdits('secret', 'secret', layout, name);
-    expect(output.match(/^ +kubectl .*apply/gm) ?? []).toHaveLength(count);
+    expect(output.match(/^ {7}\S.*apply/gm) ?? []).toHaveLength(count);
   },
 );
 
@@ -166,7 +168,7 @@ test('with two releases in one file, a client that changes is applied after its 
       new Redis(chart, 'cache', isEdited ? edit : {}).connect(addWeb(chart));
       new Redis(chart, 'queue', isEdited ? edit : {});
     });
-    return output.match(/(?<=apply -l )\S+|(?<=apply )-f/g);
+    return output.match(/(?<=^ {7}.*apply.* -l )\S+|(?<=apply )-f/gm);
   };
   expect(await listCommands(EDITS.secret.after)).toEqual([
     'cdk8s-redis-ha/release=cache',

@@ -77,7 +77,8 @@ async function diff(define: Define, namespaces = ['shop'], layout?: Layout) {
   return { output, code, changed, findPosition, applies: listApplies(output) };
 }
 
-const listApplies = (text: string): string[] => text.match(/(?<=^ +)kubectl .*apply .*/gm) ?? [];
+const listApplies = (text: string): string[] =>
+  text.match(/(?<=^ {7}\(?)(kubectl .*apply|apply_manifests) [^)\n]*/gm) ?? [];
 
 const diffShop = (edit: Edit) => diff((chart, isEdited) => addEnvironment(chart, edit, isEdited));
 
@@ -135,7 +136,7 @@ test('a server does not stay down for want of its new ServiceAccount', async () 
 test('an application can resolve a new release, which is installed after its Secret', async () => {
   const { applies, changed, output } = await diffShop({ cache: 'new' });
   expect(applies.flatMap(listApplied)).toEqual(expect.arrayContaining(changed));
-  expect(output).toMatch(/add_password cache .*apply .*status statefulset\/cache.*apply -l '!/s);
+  expect(output).toMatch(/add_password cache .*apply .*status statefulset\/cache.*apply_manifests .* -l '!/s);
 });
 
 test('the steps wait for each shard of a new release', async () => {
@@ -231,7 +232,7 @@ test.each(['nothing', 'rolls', 'stepsAndClient'] as const)(
     const [before, after] = directories.map(readObjects);
     const changed = after.filter((object) => !before.some((old) => isDeepStrictEqual(old, object)));
     const { output = '' } = await run(['diff', '--script', ...directories]);
-    const commands = output.match(/(?<=^ +)apply_manifests .*/gm) ?? [];
+    const commands = output.match(/(?<=^ +\(?)apply_manifests [^)\n]*/gm) ?? [];
     expect(commands.flatMap(listApplied)).toEqual(expect.arrayContaining(changed));
   },
 );
