@@ -18,6 +18,7 @@ field() {
 wait_until() {
   awaited=$1
   shift
+  printf 'Waiting until %s\n' "$awaited"
   deadline=$(($(date +%s) + 900))
   until "$@"; do
     [ "$(date +%s)" -lt "$deadline" ] || fail "gave up waiting until $awaited"
@@ -126,6 +127,11 @@ has_old_claim() {
   fi
 }
 
+# has_claim POD
+has_claim() {
+  [ -n "$(field "pvc/data-$1" '{.metadata.uid}')" ]
+}
+
 # delete_volume POD
 delete_volume() {
   kube delete pvc "data-$1" --wait=false --ignore-not-found
@@ -137,7 +143,10 @@ replace_volume() {
   replaced=$1
   shift
   wait_until 'all members are ready' are_settled "$@"
-  if ! is_on_empty_dir "$replaced" && is_master "$replaced"; then
+  if is_on_empty_dir "$replaced"; then
+    # The controller creates the PVC while the old pod still runs, unless a quota forbids that.
+    wait_until "the PVC data-$replaced exists, which a quota can forbid" has_claim "$replaced"
+  elif is_master "$replaced"; then
     hand_over "$replaced" "$@"
     ! is_master "$replaced" || fail "$replaced is still the master"
   fi

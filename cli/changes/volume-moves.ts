@@ -64,8 +64,9 @@ export function listMovingMembers(group: Group, defaultClass?: string): MemberVo
   return group.release.memberNames.flatMap((name) => {
     const pod = findByName(group.pods, name);
     const existing = findByName(group.claims, claimName(name));
-    const isEarlier = isOnEmptyDir(pod) && isKept(existing, group);
-    const isOld = isEarlier || (existing && isOutdated(existing, group, defaultClass));
+    const isKept = isOnEmptyDir(pod) && existing !== undefined && predatesTemplate(existing, group);
+    const isEarlier = isKept && existing.status?.phase === 'Bound';
+    const isOld = isKept || (existing && isOutdated(existing, group, defaultClass));
     const claim = isOld ? existing : undefined;
     if (isOnEmptyDir(pod)) return { pod: name, claim, isOnEmptyDir: true, isEarlier };
     if (claim === undefined) return [];
@@ -73,9 +74,7 @@ export function listMovingMembers(group: Group, defaultClass?: string): MemberVo
   });
 }
 
-/** Whether a PVC has data, and was there before the StatefulSet had a template for it. */
-function isKept(claim: Claim | undefined, { set }: Group): boolean {
-  if (claim?.status?.phase !== 'Bound') return false;
+function predatesTemplate(claim: Claim, { set }: Group): boolean {
   if (set?.spec.volumeClaimTemplates === undefined) return true;
   return claim.metadata.creationTimestamp < set.metadata.creationTimestamp;
 }

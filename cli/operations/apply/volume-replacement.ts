@@ -2,12 +2,15 @@
 
 import { CommandError } from '../../errors';
 import { findByName, isReady } from '../../kube';
-import { claimName, releaseSelector } from '../../release';
+import { claimName, readWarning, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
 import type { MemberVolume } from '../../topology';
+import { waitFor } from '../../wait';
 import { findMaster, makeMaster, readCurrentStatus, waitUntilHealthy } from './members';
 import { watchRollout } from './rollout';
 import type { Context } from './task';
+
+const CLAIM_SECONDS = 60;
 
 /** @param volumes in the order of the members */
 export async function replaceVolumes(
@@ -41,6 +44,7 @@ async function replaceNextVolume(
 ): Promise<MemberVolume> {
   const { memberNames } = context.release;
   const blocker = volumes.find(({ isOnEmptyDir }) => isOnEmptyDir);
+  if (blocker) await waitForClaim(context, blocker.pod);
   const isBlocked = (pod: string) =>
     blocker !== undefined && memberNames.indexOf(pod) > memberNames.indexOf(blocker.pod);
   // Such a pod returns only after this step. If the blocker is the master, it hands over as it stops.
@@ -54,6 +58,17 @@ async function replaceNextVolume(
   const next = chooseNextVolume(volumes, master);
   await replaceVolume(context, next, master, progress);
   return next;
+}
+
+/** The controller creates the PVC while the old pod still runs, unless a quota forbids that. */
+async function waitForClaim({ kubectl, release }: Context, pod: string): Promise<void> {
+  const name = claimName(pod);
+  if (await waitFor(CLAIM_SECONDS, () => kubectl.get('persistentvolumeclaims', name))) return;
+  const set = await kubectl.get('statefulsets.apps', release.group);
+  const warning = set && (await readWarning(kubectl, set.metadata.uid));
+  throw new CommandError(
+    `${pod} keeps its emptyDir, because ${name} was not created: ${warning ?? 'see the events of its StatefulSet'}`,
+  );
 }
 
 /** The member may have started since the plan was made. */

@@ -1,5 +1,6 @@
 import '../../support/cli/apply'; // first, because it mocks modules of the command line
 import { run } from '../../../cli';
+import { hasEmptyDir } from '../../../cli/release';
 import {
   apply,
   CACHE,
@@ -17,6 +18,7 @@ import {
   sizes,
   succeed,
 } from '../../support/cli/apply';
+import { forbidden } from '../../support/cli/kubectl';
 
 test('names the PVCs that removed members leave behind', async () => {
   await install({ members: 5 });
@@ -189,12 +191,13 @@ describe('a pod that is lost during a move from an emptyDir', () => {
   });
 
   test.each([
-    ['forward', {}, 3],
-    ['back', EMPTY_DIR, 0],
-  ])('leaves a way %s', async (_, settings, claimCount) => {
+    ['forward', {}, 0],
+    ['back', EMPTY_DIR, 3],
+  ])('leaves a way %s', async (_, settings, emptyDirs) => {
     await succeed(settings, ['--yes', '--checked']);
     expect(cluster.state.unhealthy).toBeUndefined();
-    expect([sizes().length, cluster.violations]).toEqual([claimCount, []]);
+    const onEmptyDir = cluster.all('Pod').filter(({ spec }) => hasEmptyDir(spec));
+    expect([onEmptyDir.length, cluster.violations]).toEqual([emptyDirs, []]);
   });
 });
 
@@ -242,4 +245,25 @@ test.each<[object, object]>([
   expect(positions).not.toContain(-1);
   expect(positions).toEqual(positions.toSorted((a: number, b: number) => a - b));
   expect(printed).not.toContain(` ${steps.length + 2}. `);
+});
+
+test('no pod leaves its emptyDir while a quota forbids its PVC, and the move goes on later', async () => {
+  await install(EMPTY_DIR);
+  cluster.hasFullQuota = true;
+  expect(await apply()).toMatchObject({ code: 1, stderr: expect.stringMatching(/PREVIOUS_FILE/) });
+  expect(cluster.writes.filter((line) => /^(delete pod|switchover)/.test(line))).toEqual([]);
+  cluster.hasFullQuota = false;
+  await succeed();
+  expect(sizes()).toHaveLength(3);
+});
+
+test('a PVC that a failed move left pending is replaced, also if the default class is unknown', async () => {
+  await install(EMPTY_DIR);
+  cluster.add('StorageClass', 'broken');
+  expect((await apply(inClass('broken'))).code).toBe(1);
+  await succeed(EMPTY_DIR, ['--yes', '--checked']);
+  sabotage.override = ({ line }) =>
+    line.startsWith('get storageclasses') && forbidden('list', 'storageclasses');
+  await succeed();
+  expect(cluster.state.unhealthy).toBeUndefined();
 });

@@ -42,6 +42,8 @@ export class FakeCluster {
   objects: Manifest[] = [];
   master = 'redis-0';
   canExpand = false;
+  /** Whether a quota forbids new PVCs. */
+  hasFullQuota = false;
   /** The installed CRDs, such as `certificates.cert-manager.io`. */
   crds: string[] = [];
   lostPod?: string;
@@ -230,13 +232,19 @@ export class FakeCluster {
   private ensurePod(set: Manifest<'StatefulSet'>, ordinal: number, revision: string) {
     const name = `${set.metadata.name}-${ordinal}`;
     const { template, volumeClaimTemplates } = set.spec;
-    if (this.find('Pod', name)) return this.find('Pod', name);
-    if (volumeClaimTemplates && !this.find('PersistentVolumeClaim', `data-${name}`)) {
+    const existing = this.find('Pod', name);
+    if (existing && !hasEmptyDir(existing.spec)) return existing;
+    if (
+      volumeClaimTemplates &&
+      !this.hasFullQuota &&
+      !this.find('PersistentVolumeClaim', `data-${name}`)
+    ) {
       const { storageClassName = 'standard' } = volumeClaimTemplates[0].spec;
       const spec = { ...volumeClaimTemplates[0].spec, storageClassName };
       const phase = spec.storageClassName === 'broken' ? 'Pending' : 'Bound';
       this.add('PersistentVolumeClaim', `data-${name}`, { spec, status: { phase } });
     }
+    if (existing) return existing;
     this.created.push(name);
     const users = [...listPasswords(template.spec).keys()];
     const passwords = users.map((user) => [user, this.readPasswords(template.spec, user)]);

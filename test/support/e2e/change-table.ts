@@ -185,6 +185,7 @@ export function describeChangeTable({ tool, first, rows, isSharded = false, kill
     write(first);
     await session.command('apply', file, '--yes');
     await release.locate();
+    await session.command('cli', '--', 'SET', 'from-the-start', 'kept');
   });
 
   for (const row of rows) {
@@ -208,6 +209,7 @@ export function describeChangeTable({ tool, first, rows, isSharded = false, kill
       const report = await load.finish('nodes' in release.connection ? release.connection : {});
       process.stderr.write(`figure: ${describeReport(`${tool}, ${row.title}`, report)}\n`);
       expect(report.lost).toBe(0);
+      expect(await session.command('cli', '--', 'GET', 'from-the-start')).toContain('kept');
       await expectDeclaredState();
     });
   }

@@ -136,7 +136,9 @@ test('a server does not stay down for want of its new ServiceAccount', async () 
 test('an application can resolve a new release, which is installed after its Secret', async () => {
   const { applies, changed, output } = await diffShop({ cache: 'new' });
   expect(applies.flatMap(listApplied)).toEqual(expect.arrayContaining(changed));
-  expect(output).toMatch(/add_password cache .*apply .*status statefulset\/cache.*apply_manifests .* -l '!/s);
+  expect(output).toMatch(
+    /add_password cache .*apply .*status statefulset\/cache.*apply_manifests .* -l '!/s,
+  );
 });
 
 test('the steps wait for each shard of a new release', async () => {
