@@ -66,4 +66,9 @@ export function describeSentinelTables(run: Pick<Table, 'tool' | 'kills'>): void
     ['volumes', ON_EMPTY_DIRS, VOLUMES],
     ['engine', OLD_ENGINE, UPGRADE],
   ])('%s', (_, first, rows) => describeChangeTable({ ...run, first, rows }));
+
+  describe('after a server-side apply', () => {
+    const rows = [edit('the user goes', {}), { title: 'PVCs to emptyDirs', ...ON_EMPTY_DIRS }];
+    describeChangeTable({ ...run, first: FIRST_USER, rows, isServerSide: true });
+  });
 }

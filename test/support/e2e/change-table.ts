@@ -35,6 +35,8 @@ export interface Table {
   readonly first: Revision;
   readonly rows: readonly TableRow[];
   readonly isSharded?: boolean;
+  /** Whether `kubectl apply --server-side` has installed the release and its application. */
+  readonly isServerSide?: boolean;
   /** Whether to kill the run once in each step, and start it again. */
   readonly kills?: boolean;
 }
@@ -130,7 +132,8 @@ async function runToEnd(first: string[], cwd: string, kills = false): Promise<nu
   }
 }
 
-export function describeChangeTable({ tool, first, rows, isSharded = false, kills }: Table): void {
+export function describeChangeTable(table: Table): void {
+  const { tool, first, rows, isSharded = false, isServerSide, kills } = table;
   const engine = Engine.valkey('9.1');
   const session = sessionWith(
     isSharded ? new ShardedRelease(engine) : new SentinelRelease(engine),
@@ -183,7 +186,14 @@ export function describeChangeTable({ tool, first, rows, isSharded = false, kill
   step(`${tool}: install`, async () => {
     await addOtherClass();
     write(first);
-    await session.command('apply', file, '--yes');
+    if (isServerSide) {
+      const keys = ['redis', first.user].map(
+        (user) => `--from-literal=${user}-password=of-${user}`,
+      );
+      await release.kubectl(['create', 'secret', 'generic', 'redis', ...keys]);
+      await release.kubectl(`apply --server-side -f ${file}`);
+      await release.rolledOut();
+    } else await session.command('apply', file, '--yes');
     await release.locate();
     await session.command('cli', '--', 'SET', 'from-the-start', 'kept');
   });
@@ -210,6 +220,11 @@ export function describeChangeTable({ tool, first, rows, isSharded = false, kill
       process.stderr.write(`figure: ${describeReport(`${tool}, ${row.title}`, report)}\n`);
       expect(report.lost).toBe(0);
       expect(await session.command('cli', '--', 'GET', 'from-the-start')).toContain('kept');
+      const user = await release.field(
+        'deployment/worker',
+        '..env[?(@.name=="REDIS_USERNAME")].value',
+      );
+      expect(user).toBe(row.user ?? '');
       await expectDeclaredState();
     });
   }
