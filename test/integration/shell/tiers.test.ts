@@ -77,7 +77,7 @@ const clusterTests = printedLines('git', 'grep', '-l', 'support/e2e/', '--', '*.
 );
 
 test('only the e2e folders use the helpers that reach a cluster', () => {
-  const isE2e = (file: string) => /^test\/(e2e|nightly\/e2e-\w+)\//.test(file);
+  const isE2e = (file: string) => /^test\/(e2e|nightly\/e2e-[\w-]+)\//.test(file);
   expect(clusterTests.filter((file) => !isE2e(file))).toEqual([]);
 });
 
