@@ -7,6 +7,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { App, Chart } from 'cdk8s';
+import { STEPS } from '../../../cli/changes';
 import { Engine, k8s, Redis, RedisCluster, type RedisProps } from '../../../lib';
 import { describeReport } from '../load';
 import type { Manifest } from '../manifests';
@@ -159,7 +160,9 @@ export function describeChangeTable(table: Table): void {
     expect({ stdout, code }).toEqual({ stdout: expect.stringMatching(/^No change.*\n$/), code: 0 });
     // The plan of `apply` also has the ConfigMaps and PVCs that differ.
     const [{ steps }] = JSON.parse(await session.command('apply', file, '--dry-run', '-o', 'json'));
-    expect(steps.filter((text: string) => !/backup/.test(text))).toEqual([]);
+    // After a server-side apply, it would apply once more, to record the manifests on the objects.
+    const expected = isServerSide && tool === 'script' ? [STEPS.apply.text, STEPS.wait.text] : [];
+    expect(steps.filter((text: string) => !/backup/.test(text))).toEqual(expected);
     const { items } = JSON.parse(await release.kubectl('get statefulsets -o json'));
     for (const { metadata, spec } of items as Manifest<'StatefulSet'>[]) {
       const wanted = spec.volumeClaimTemplates?.[0].spec;
