@@ -154,7 +154,7 @@ export function describeChangeTable(table: Table): void {
     return code === 0 ? runToEnd(['sh', 'steps.sh'], folder, kills) : code;
   }
 
-  /** What both tools must leave: the file's objects and volumes, and no others of the release. */
+  /** What both tools must leave: the file's objects, and no others of the release. */
   async function expectDeclaredState(): Promise<void> {
     const { stdout, code } = await session.attempt('diff', file);
     expect({ stdout, code }).toEqual({ stdout: expect.stringMatching(/^No change.*\n$/), code: 0 });
@@ -163,6 +163,9 @@ export function describeChangeTable(table: Table): void {
     // After a server-side apply, it would apply once more, to record the manifests on the objects.
     const expected = isServerSide && tool === 'script' ? [STEPS.apply.text, STEPS.wait.text] : [];
     expect(steps.filter((text: string) => !/backup/.test(text))).toEqual(expected);
+  }
+
+  async function expectDeclaredVolumes(): Promise<void> {
     const { items } = JSON.parse(await release.kubectl('get statefulsets -o json'));
     for (const { metadata, spec } of items as Manifest<'StatefulSet'>[]) {
       const wanted = spec.volumeClaimTemplates?.[0].spec;
@@ -229,6 +232,7 @@ export function describeChangeTable(table: Table): void {
       );
       expect(user).toBe(row.user ?? '');
       await expectDeclaredState();
+      await expectDeclaredVolumes();
     });
   }
 }
