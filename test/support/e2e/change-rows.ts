@@ -14,7 +14,7 @@ const engine = Engine.valkey('9.1');
 const inClass = (storageClassName?: string) =>
   RedisStorage.persistentVolumeClaim({ size: '2Gi', storageClassName });
 
-export const ON_CLAIMS = { props: { engine, storage: inClass() } } satisfies Revision;
+const ON_CLAIMS = { props: { engine, storage: inClass() } } satisfies Revision;
 export const ON_EMPTY_DIRS = { props: { engine, storage: RedisStorage.emptyDir() } };
 
 const edit = (title: string, props: Revision['props'], user?: string): TableRow => ({
@@ -29,7 +29,7 @@ const auth = Auth.fromSecret('redis', { users: [{ name: 'orders', keys: ['*'] }]
 
 export const FIRST_USER = edit('a first user with its application', { auth }, 'orders');
 
-export const OTHER_VOLUMES = edit('another class', { storage: inClass(OTHER_CLASS) });
+const OTHER_VOLUMES = edit('another class', { storage: inClass(OTHER_CLASS) });
 
 const SETTINGS = [
   edit('a directive', { redisConfig: { hz: 20 } }),
@@ -47,7 +47,7 @@ const VOLUMES = [
 
 const MEMBERS = withWayBack(edit('five members', { members: 5 }));
 
-export const SHARDS = [
+const SHARDS = [
   edit('a fourth shard', { shards: 4 }),
   edit('three members of each shard', { membersPerShard: 3 }),
 ].flatMap(withWayBack);
@@ -71,4 +71,9 @@ export function describeSentinelTables(run: Pick<Table, 'tool' | 'kills'>): void
     const rows = [edit('the user goes', {}), { title: 'PVCs to emptyDirs', ...ON_EMPTY_DIRS }];
     describeChangeTable({ ...run, first: FIRST_USER, rows, isServerSide: true });
   });
+}
+
+export function describeShardsTable(run: Pick<Table, 'tool' | 'kills'>): void {
+  const rows = [...SHARDS, OTHER_VOLUMES, FIRST_USER];
+  describeChangeTable({ ...run, first: ON_CLAIMS, rows, isSharded: true });
 }
