@@ -45,8 +45,14 @@ test('in a fresh clone, edits of main.ts, a template and a script reach the pods
   // A larger PVC needs steps, so `diff` ends with an exit code of its own.
   expect(await shell(clone, `${diff.trim()} || true`)).toMatch(/tcp-keepalive.*77/);
   expect(await review(clone)).toEqual(
-    expect.arrayContaining(['storage: 20Gi', 'tcp-keepalive 77', 'log edited']),
+    expect.arrayContaining([
+      'storage: 20Gi',
+      'tcp-keepalive 77',
+      expect.stringMatching(/^\(scripts\)/),
+    ]),
   );
+  // The snapshot has only a hash of the scripts.
+  expect(await shell(clone, 'git diff dist')).toMatch(/^\+ +log edited$/m);
 
   // tutorial.test.ts may be using the namespace `shop` meanwhile.
   await withNamespace('clone', async () => {

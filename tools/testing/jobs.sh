@@ -27,8 +27,8 @@ workers() {
     test/nightly/languages) echo 4 ;;
     test/integration/sentinel | test/integration/shards) echo 4 ;;
     test/integration/data-shapes | test/integration/stores) echo 4 ;;
-    test/e2e | test/nightly/scenarios) echo 3 ;;
-    test/nightly/random | test/nightly/newest) echo 2 ;;
+    test/nightly/scenarios) echo 3 ;;
+    test/e2e | test/nightly/random | test/nightly/newest) echo 2 ;;
     test/nightly/clients | test/nightly/e2e-*) echo 1 ;;
     *) echo 100% ;;
   esac
