@@ -52,7 +52,7 @@ test('in a fresh clone, edits of main.ts, a template and a script reach the pods
     ]),
   );
   // The snapshot has only a hash of the scripts.
-  expect(await shell(clone, 'git diff dist')).toMatch(/^\+ +log edited$/m);
+  expect(await run('git', ['-C', clone, 'diff', 'dist'])).toMatch(/^\+ +log edited$/m);
 
   // tutorial.test.ts may be using the namespace `shop` meanwhile.
   await withNamespace('clone', async () => {
