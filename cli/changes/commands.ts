@@ -47,7 +47,7 @@ function formatAction(action: Action, place: Place): string[] {
     pods.length === 0 ? [] : [kubectl('wait', 'pod', ...pods, '--for=condition=Ready', timeout)];
   switch (action.kind) {
     case 'kubectl':
-      return [kubectl(...action.args)];
+      return [kubectlLine(action.namespace ?? namespace, ...action.args)];
     case 'apply': {
       const mark = (group: string) =>
         kubectl('annotate', 'statefulset', group, '--overwrite', `${MOVE_ANNOTATION}=true`);

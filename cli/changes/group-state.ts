@@ -64,7 +64,7 @@ export async function readGroupState(
       ? { toExpand: [], toReplace: moving }
       : await readGrowth(kubectl, release, claims)),
     isMove: moving.length > 0,
-    areAllReady: pods.every(isReady),
+    areAllReady: pods.length > 0 && pods.every(isReady),
     claims: release.filterAllClaims(objects).map(({ metadata }) => metadata.name),
   };
 }

@@ -147,6 +147,7 @@ function leftoverSteps(leftovers: readonly KubeObject[]): Step[] {
   const configMaps = leftovers.filter(isHashedConfigMap);
   const objects = difference(leftovers, configMaps);
   const references = objects.map(objectReference);
+  const byNamespace = Map.groupBy(objects, ({ metadata }) => metadata.namespace);
   const steps: Step[] = [];
   if (objects.length > 0)
     steps.push({
@@ -155,7 +156,9 @@ function leftoverSteps(leftovers: readonly KubeObject[]): Step[] {
       text: `Delete the objects no longer in use: ${references.join(', ')}.`,
       title: 'Deleting unused objects',
       needs: objects.map(({ kind }) => `delete ${kind.toLowerCase()}`),
-      actions: deleteActions(references),
+      actions: [...byNamespace].flatMap(([namespace, group]) =>
+        deleteActions(group.map(objectReference)).map((action) => ({ ...action, namespace })),
+      ),
     });
   if (configMaps.length > 0)
     steps.push({

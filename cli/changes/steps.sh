@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # The shell functions that the printed steps and the script of `diff --script` call. Each gets only
 # those that it needs (commands.ts), and defines `kube`: kubectl with the release's namespace.
-# People also paste them into zsh, so they split no variable into words.
+# People also paste them into zsh, so they split no variable into words, and quote no `!`.
 
 # fail TEXT
 fail() {
@@ -90,7 +90,7 @@ make_master() {
     hand_over "$pod" "$@"
     break
   done
-  ask_server "$1" CONFIG SET replica-priority "${priority##*[!0-9]}"
+  ask_server "$1" CONFIG SET replica-priority "$(echo "$priority" | tail -n 1)"
   is_master "$1" || fail "$1 did not become the master"
 }
 
@@ -265,11 +265,14 @@ is_at_rest() {
   ! has_outdated_pods "$@"
 }
 
-# lacks_descriptor STATEFULSET JSON: whether it exists, and is still as it was before the apply.
-lacks_descriptor() {
+# is_not_applied STATEFULSET DESCRIPTOR MEMBERS: whether it exists, and is as before the apply.
+# `kubectl rollout undo` brings back a descriptor, but not its number of members.
+is_not_applied() {
   annotation='{.spec.template.metadata.annotations.cdk8s-redis-ha/descriptor}'
   descriptor=$(field "statefulset/$1" "$annotation") || exit
-  [ -n "$descriptor" ] && [ "$descriptor" != "$2" ]
+  replicas=$(field "statefulset/$1" '{.spec.replicas}') || exit
+  [ -n "$descriptor" ] || return
+  [ "$descriptor" != "$2" ] || [ "$replicas" -gt "$3" ]
 }
 
 # is_server_side FLAG...: whether these manifests were deployed with a server-side apply.

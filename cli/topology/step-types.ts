@@ -9,7 +9,8 @@ import type { SecretKey } from '../release';
  * operations/apply/perform.ts performs each kind. It is safe to repeat.
  */
 export type Action =
-  | { readonly kind: 'kubectl'; readonly args: readonly string[] }
+  /** Runs in the release's namespace, unless it has another one. */
+  | { readonly kind: 'kubectl'; readonly args: readonly string[]; readonly namespace?: string }
   | {
       readonly kind: 'apply';
       /** Whether it takes fields from other owners. */

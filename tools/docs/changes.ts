@@ -3,6 +3,7 @@
 
 import { slug } from 'github-slugger';
 import { listRows, rowVerdict, STEPS } from '../../cli/changes';
+import { guide } from '../../cli/command-lines';
 import type { Row } from '../../cli/topology';
 import { cluster } from '../../cli/topology/cluster';
 import { sentinel } from '../../cli/topology/sentinel';
@@ -77,7 +78,10 @@ const CLUSTER_TABLE = [
 
 function renderRestartSteps(): string {
   const steps = [STEPS.apply, STEPS['restart-all'], STEPS['update-clients'], STEPS.wait];
-  return ['Create the Secret keys that the new pods need.', ...steps.map(({ text }) => text)]
+  const createKeys =
+    'Create the Secret keys that the new pods need, if they do not exist yet. For a password, ' +
+    `see ${guide('secure-a-release/create-the-passwords')}.`;
+  return [createKeys, ...steps.map(({ text }) => text)]
     .map((text, index) => `${index + 1}. ${text}`)
     .join('\n');
 }

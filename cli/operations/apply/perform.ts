@@ -74,7 +74,9 @@ function perform(
   const { kubectl, release, timeoutSeconds } = context;
   switch (action.kind) {
     case 'kubectl':
-      return kubectl.run(action.args, { seconds: timeoutSeconds });
+      return kubectl
+        .in(action.namespace ?? release.namespace)
+        .run(action.args, { seconds: timeoutSeconds });
     case 'apply': {
       const marked = manifests.map((object) => markMove(object, action.movingGroups));
       if (action.serverSide) return kubectl.in(undefined).apply(marked, ...SERVER_SIDE);

@@ -70,12 +70,16 @@ function listRollouts(comparison: Comparison, isWhole: boolean): Rollout[] {
     .map((plan): Rollout => ({ release: plan.change.after, steps: plan.steps, plan }));
   return [...listInstalls(changes), ...updates].map((rollout) => {
     const { release } = rollout;
+    // Such as a ServiceMonitor in `monitoring`, which only an earlier file shows.
+    const elsewhere = changes.leftBehind.filter(
+      (object) => release.owns(object) && !isSameRelease(object, release.statefulSet),
+    );
     const { steps } = scheduleSteps({
       ...rollout,
       clients: clients.filter(({ releases }) =>
         releases.some(({ title }) => title === release.title),
       ),
-      leftovers: listLeftovers(release, installed),
+      leftovers: [...listLeftovers(release, installed), ...elsewhere],
     });
     return { ...rollout, steps };
   });

@@ -2,7 +2,9 @@
 
 import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
 import {
+  type Changes,
   defineKube,
+  endsMigration,
   formatCommands,
   listFunctions,
   listTexts,
@@ -10,10 +12,12 @@ import {
   prerequisite,
   type Step,
 } from '../../changes';
-import { commandLine, quoteForShell } from '../../command-lines';
+import { commandLine, guide, quoteForShell } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { wrapped } from '../../layout';
 import { formatScopeCall, type Manifests } from '../../manifests';
+import type { RenderedRelease } from '../../release';
+import { isMigrating } from '../../topology';
 import { printable } from '../../untrusted-text';
 import type { Comparison } from './compare';
 import { type Procedure, toPlace } from './procedure';
@@ -21,11 +25,20 @@ import { listProcedures } from './procedures';
 import { formatSummary } from './text';
 
 const USAGE = `Run this where diff ran, with the same manifests: sh SCRIPT [STEP...]
-It skips the steps whose numbers you give it, and stops with exit code 2 before any other step \
-that is up to you. After a failure or an interruption, run it again.`;
+It stops with exit code 2 before a step that is up to you, unless you give it that step's \
+number. After a failure or an interruption, run it again.`;
 
-const FRAME = `set -eu
+/** @param skippable the numbers of the steps that the user may skip */
+const formatFrame = (skippable: readonly number[]): string => `set -eu
 done_steps=" $* "
+skippable='${skippable.join(' ')}'
+
+# The numbers may be left over from another script, in which they meant other steps.
+for number in "$@"; do
+  case " $skippable " in *" $number "*) continue ;; esac
+  echo "error: step $number cannot be skipped; those that can are: \${skippable:-none}" >&2
+  exit 1
+done
 
 # step NUMBER TEXT: false if you have done that step.
 step() {
@@ -44,7 +57,7 @@ up_to_you() {
 
 report_failure() {
   echo "Step \${current-0} did not finish. To go on, fix the cause, and run this script again." >&2
-  echo 'To go back, run the script from: cdk8s-redis-ha diff --script PREVIOUS_FILE' >&2
+  echo 'To go back, write a script as you did this one, but for PREVIOUS_FILE, and run that.' >&2
   exit 1
 }
 trap report_failure EXIT`;
@@ -64,21 +77,26 @@ export function formatScript(comparison: Comparison, input: Manifests): string {
     throw new NeedsAttentionError(`no script can make this change.\n\n${summary}`);
   const { procedures } = listProcedures(comparison, input, { isWhole: true });
   const blocks: string[] = [];
+  const skippable: number[] = [];
   let number = 0;
   for (const procedure of procedures) {
     blocks.push(defineKube(procedure.releases[0].namespace));
-    for (const step of withWarnings(procedure, comparison, number === 0))
+    for (const step of withWarnings(procedure, comparison, number === 0)) {
       blocks.push(formatStep(step, ++number, procedure));
+      // A change that repairs a release cannot wait for its members.
+      if (step.isManual || step.id === 'check-members') skippable.push(number);
+    }
   }
   const head = `#!/bin/sh\n# shellcheck disable=SC2016\n${comment(`${summary}\n\n${USAGE}`)}`;
   const main = ['main() {', ...indent(blocks.join('\n\n').split('\n')), '  trap - EXIT', '}'];
-  return `${[head, main.join('\n'), ...listFunctions(blocks), FRAME, 'main'].join('\n\n')}\n`;
+  const parts = [head, main.join('\n'), ...listFunctions(blocks), formatFrame(skippable), 'main'];
+  return `${parts.join('\n\n')}\n`;
 }
 
 /** A release's warnings follow its new passwords, because one may ask for a copy of those. */
 function withWarnings(
   { releases, steps }: Procedure,
-  { findings }: Comparison,
+  { findings, changes }: Comparison,
   isFirst: boolean,
 ): Step[] {
   const toSteps = (isDue: (plan?: Plan) => boolean) =>
@@ -91,8 +109,29 @@ function withWarnings(
     ...toSteps((plan) => isFirst && plan === undefined),
     ...steps.slice(0, position),
     ...toSteps((plan) => releases.some(({ title }) => title === plan?.change.after.title)),
+    ...releases.flatMap((release) => listSourceSteps(release, changes)),
     ...steps.slice(position),
   ];
+}
+
+/** What `apply` does for the source of a migration, after it has looked at the source's objects. */
+function listSourceSteps(release: RenderedRelease, { plans }: Changes): Step[] {
+  const plan = plans.find(({ change }) => change.after.title === release.title);
+  if (plan === undefined && isMigrating(release))
+    return [
+      prerequisite(
+        "If the source's Services would also select the new pods, limit them to the old ones. " +
+          `See ${guide('move-a-running-redis/1-start-replication')}.`,
+      ),
+    ];
+  if (plan !== undefined && endsMigration(plan.change))
+    return [
+      prerequisite(
+        'If this replaces the NetworkPolicy of the source, keep a copy for the old pods. ' +
+          `See ${guide('move-a-running-redis/3-switch-the-services')}.`,
+      ),
+    ];
+  return [];
 }
 
 const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);
@@ -116,7 +155,7 @@ function formatStep(step: Step, number: number, procedure: Procedure): string {
 
 /** Empty for a step that can always run again. */
 function formatCondition({ onlyIf }: Step, { releases: [release], scope }: Procedure): string[] {
-  const { namespace, group, groups, statefulSet } = release;
+  const { namespace, group, groups, members, statefulSet } = release;
   const names = groups.map((each) => each.group);
   switch (onlyIf) {
     case undefined:
@@ -125,7 +164,7 @@ function formatCondition({ onlyIf }: Step, { releases: [release], scope }: Proce
       return scope ? [formatScopeCall('is_refused', scope, namespace)] : [];
     case 'not-applied': {
       const descriptor = statefulSet.spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION];
-      return [commandLine('lacks_descriptor', group, descriptor ?? '')];
+      return [commandLine('is_not_applied', group, descriptor ?? '', String(members))];
     }
     case 'pods-are-outdated':
       return [commandLine('has_outdated_pods', ...names)];

@@ -7,7 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Chart } from 'cdk8s';
 import { run } from '../../../cli';
-import { Auth, BackupStore, Engine, Redis, type RedisProps, RedisStorage } from '../../../lib';
+import {
+  Auth,
+  BackupStore,
+  Engine,
+  ExternalRedis,
+  Redis,
+  RedisCluster,
+  type RedisProps,
+  RedisStorage,
+} from '../../../lib';
 import { addWeb, synthesize } from '../../support/cli/apps';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-script-'));
@@ -23,8 +32,10 @@ const render = ({ user, ...props }: Revision) =>
     new Redis(chart, 'redis', props).connect(addWeb(chart), { user });
   });
 
-async function writeScript(from: Revision, to: Revision): Promise<void> {
-  const { output = '', code = 0 } = await run(['diff', '--script', render(from), render(to)]);
+const writeScript = (from: Revision, to: Revision) => writeScriptFor(render(from), render(to));
+
+async function writeScriptFor(before: string, after: string): Promise<void> {
+  const { output = '', code = 0 } = await run(['diff', '--script', before, after]);
   expect(code).toBe(0);
   writeFileSync(at('steps.sh'), output);
 }
@@ -50,6 +61,13 @@ function runScript(shell: string, answers = '', ...steps: string[]) {
     calls,
     changes: calls.match(/\b(apply|delete|scale|patch|create) .*/g) ?? [],
   };
+}
+
+/** The steps that the script leaves to the user before it changes anything. */
+function readManualSteps(...done: string[]): string {
+  const { status, stdout, changes } = runScript('sh', '', ...done);
+  if (status !== 2 || changes.length > 0) return '';
+  return stdout + readManualSteps(...done, String(/(\d+)\n$/.exec(stdout)?.[1]));
 }
 
 const WITH_USER = {
@@ -110,6 +128,26 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
     expect(runScript(shell, '', '1', '2').status).toBe(0);
   });
 
+  test('the numbers of another script skip no step that protects data', async () => {
+    await writeScript({ members: 5 }, {});
+    const numbers = readFileSync(at('steps.sh'), 'utf8').match(/(?<=if step )\d+/g) ?? [];
+    const skippable = numbers.filter((number) => runScript(shell, '', number).calls !== '');
+    // The wait for available members, which a repair must get past.
+    expect(skippable).toHaveLength(1);
+    expect(runScript(shell, '', ...skippable).calls).not.toContain('availableReplicas');
+  });
+
+  test('surplus members are removed first, also after a rollout undo', async () => {
+    await writeScript({ members: 5 }, {});
+    const [descriptor] = /(?<=')\{"v.*\}(?=')/.exec(readFileSync(at('steps.sh'), 'utf8')) ?? [];
+    const scales = (replicas: number) =>
+      runScript(
+        shell,
+        `*descriptor*) printf %s '${descriptor}' ;; *spec.replicas*) printf ${replicas} ;; *ROLE) echo master ;;`,
+      ).changes.some((line) => line.startsWith('scale'));
+    expect([scales(5), scales(3)]).toEqual([true, false]);
+  });
+
   test('objects from a server-side apply are tried and applied on the server', async () => {
     await writeScript(WITH_USER, { storage: RedisStorage.emptyDir() });
     const answers = `*managedFields*) printf kubectl ;; *--server-side*--dry-run*) echo 'x is invalid' ;;`;
@@ -137,6 +175,37 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
     expect(runScript(shell).calls).toContain('touch hostile');
     expect(() => readFileSync(at('hostile'))).toThrow();
   });
+});
+
+test('a removed object is deleted in its own namespace', async () => {
+  await writeScript({ metrics: { serviceMonitor: { namespace: 'monitoring' } } }, { metrics: {} });
+  expect(runScript('sh').calls).toMatch(/^-n monitoring delete servicemonitor\/shop-redis/m);
+});
+
+test("a migration waits until the user has seen to the source's Services and policy", async () => {
+  const migration = { from: ExternalRedis.server({ host: 'redis.example.org' }) };
+  const renderAll = (releases: Record<string, RedisProps>) =>
+    synthesize((app) => {
+      const chart = new Chart(app, 'shop', { namespace: 'shop' });
+      for (const [name, props] of Object.entries(releases)) new Redis(chart, name, props);
+    });
+  await writeScriptFor(renderAll({ other: {} }), renderAll({ other: {}, redis: { migration } }));
+  expect(readManualSteps()).toContain('Services');
+  await writeScriptFor(renderAll({ redis: { migration } }), renderAll({ redis: {} }));
+  expect(readManualSteps()).toContain('NetworkPolicy');
+});
+
+test('a shard whose drain has not finished is not deleted', async () => {
+  const [draining, drained] = [1, 0].map((drainingShards) =>
+    synthesize((app) => {
+      const chart = new Chart(app, 'shop', { namespace: 'shop' });
+      new RedisCluster(chart, 'redis', { shards: 3, drainingShards });
+    }),
+  );
+  await writeScriptFor(draining, drained);
+  // The manager is not ready while a shard that it does not list owns slots.
+  expect(runScript('sh', '*deployment/redis-manager*) exit 1 ;;').calls).not.toContain('delete');
+  expect(runScript('sh').calls).toMatch(/delete .*statefulset\/redis-shard3/);
 });
 
 test('a change that is not possible gets no script', async () => {

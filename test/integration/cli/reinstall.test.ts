@@ -3,6 +3,7 @@ import { run } from '../../../cli';
 import {
   apply,
   cluster,
+  DOUBLED,
   install,
   interrupt,
   SNAPSHOTS,
@@ -25,6 +26,13 @@ test('an uninstall during an update does not vouch for the settings of the data'
   cluster.tick();
   await uninstall();
   expect((await apply(SNAPSHOTS)).stderr).toContain('add --checked');
+});
+
+test('a reinstall waits for its members before it replaces their volumes', async () => {
+  await install();
+  await uninstall();
+  const { stderr } = await apply(DOUBLED);
+  expect(stderr).toMatch(/Waiting for the pods.*Replacing the volumes/s);
 });
 
 test.each<[object, RegExp | undefined]>([
