@@ -17,6 +17,7 @@ reload_with() {
 # A server that asks for a client certificate trusts only the old CA so far. But the old certificate
 # may have expired.
 reload() {
+  copy_certificate
   reload_with /run/tls || reload_with "$LOADED_TLS"
 }
 
@@ -30,6 +31,7 @@ report_failure() {
 
 # The first reload is for a renewal while the server was starting.
 rm -f "$RELOAD_ERROR"
+copy_certificate
 keep_certificate
 at_start=$(certificate_checksum)
 loaded=''

@@ -16,6 +16,7 @@ try_certificate() {
     sed -nE "/verify failed|Invalid/ s/^/$1: /p"
 }
 
+copy_certificate
 keep_certificate
 at_start=$(certificate_checksum)
 logged=''

@@ -372,6 +372,14 @@ stage(render({ tls: Tls.fromSecret('redis-tls') }).files, 'tls.sh', {
   })
   .does('restarts Sentinel while a member is down', ['kill 7'], when('peer PING', null));
 
+stage(render({ tls: Tls.fromSecret('redis-tls') }).files, 'reload-tls.sh', {
+  // The Secret changes again just after the server has read it.
+  stubs: 'redis() { echo OK; echo later > /run/tls/tls.key; }',
+  before: 'mkdir /run/tls; cd /run/tls; touch ca.crt tls.crt; echo loaded > tls.key',
+  finally: 'echo "key $(cat /run/redis/tls/tls.key)"',
+  sleeps: 1,
+}).does('keeps the key that the server has loaded', ['key loaded']);
+
 stage(files, 'renew-links.sh', {
   sleeps: 1,
   replies: {
