@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-ac7cddbf
+  name: redis-config-653e21ce
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -29,6 +29,7 @@ data:
     master crash, forced delete  0.2 to 2 s; as a hang if it stalls      those not on every replica
     master's node is cut off     ~2 s; as a hang without QUICK_FAILOVER  those, and its last second
     master hangs                 downAfter + 1 s: 5 s, 11 s with TLS     those not on every replica
+      and so does the next       up to downAfter + 17 s                  those not on every replica
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
@@ -229,11 +230,11 @@ data:
     # Whether a master whose node is silent is replaced before DOWN_AFTER_MS.
     QUICK_FAILOVER=yes
     # The scripts that run beside Sentinel.
-    SENTINEL_HELPERS='failover.sh fence.sh watch.sh report-disk.sh'
+    SENTINEL_HELPERS='failover.sh fence.sh watch.sh elections.sh report-disk.sh'
     # Marks a volume from a release of several members. One server does not start on it.
     HAD_MEMBERS=/data/had-members
     # The scripts that run beside Redis.
-    HELPERS='reconcile.sh renew-links.sh'
+    HELPERS='reconcile.sh heartbeat.sh renew-links.sh'
   replica.conf: |
     # Added to redis.conf on a replica. Held back until reconcile.sh finds it in sync.
     replicaof @MASTER@ 6379
@@ -243,6 +244,8 @@ data:
     # sentinel.sh fills in the addresses and down-after, and adds the users, passwords and members.
     port 26379
     protected-mode no
+    # A pod whose queue of connections is full looks like one that is gone.
+    tcp-backlog 4096
     sentinel announce-ip @SELF@
     sentinel announce-port 26379
 
@@ -262,8 +265,8 @@ data:
     # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
     # Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
     #            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
-    #            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
-    #            helper, restarts them all; a crash of Sentinel ends the container.
+    #            SIGTERM back: see exit_after_failover. If Sentinel is shut down or killed, or a
+    #            helper ends, restarts them all. An error of Sentinel's ends the container.
     . /etc/redis/startup.sh
 
     ENTRYPOINT=${1:-$0}
@@ -346,7 +349,7 @@ data:
     # all such pods at once. The helpers start over too, because they set up and trust one Sentinel.
     restart_in_place() {
       local pid
-      log 'Sentinel was shut down; starting over'
+      log 'Sentinel has ended; starting over'
       for pid in $helper_pids; do
         kill_tree "$pid"
       done
@@ -358,8 +361,7 @@ data:
     # run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
     run_helper() {
       sh "/etc/redis/$1" "$sentinel_pid"
-      kill "$sentinel_pid"
-      kill -CONT "$sentinel_pid"
+      kill -KILL "$sentinel_pid" 2> /dev/null
     }
 
     main() {
@@ -370,6 +372,7 @@ data:
       print_config "$master" > "$SENTINEL_CONF.new"
       mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
       rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
+      rm -f "$GONE"
       save_state || log "the volume is full: Sentinel's state is not saved"
 
       log "starting Sentinel; the master is $master"
@@ -381,7 +384,9 @@ data:
         helper_pids="$helper_pids $!"
       done
       sh /etc/redis/step-down.sh 9>&- &
-      wait "$sentinel_pid" || exit
+      wait "$sentinel_pid"
+      status=$?
+      has '0 137' "$status" || exit "$status"
       restart_in_place
     }
 
@@ -933,9 +938,9 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-b81bf5c1
+                  name: redis-scripts-8f8c787d
               - configMap:
-                  name: redis-config-ac7cddbf
+                  name: redis-config-653e21ce
         - emptyDir:
             medium: Memory
             sizeLimit: 1Mi
@@ -989,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-b81bf5c1
+  name: redis-scripts-8f8c787d
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1290,6 +1295,88 @@ data:
         touch "$AOF_STALLED"
       fi
     }
+  elections.sh: |
+    #!/bin/sh
+    # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
+    # Changes:   Sentinel's timing, which no other script does: see timing.sh. Creates COOLING_DOWN.
+    # Its connection stays open, so that a command needs no handshake, and outlasts a suspension.
+    . /etc/redis/library.sh
+
+    # send_timing DOWN_AFTER FAILOVER_TIMEOUT RECONNECT: if the connection has ended, the PING is lost.
+    send_timing() {
+      echo "PING
+    SENTINEL DEBUG min-link-reconnect-period $3 election-timeout $ELECTION_MS tilt-trigger $TILT_MS
+    SENTINEL DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS
+    SENTINEL SET $MASTER_NAME down-after-milliseconds $1 failover-timeout $2"
+    }
+
+    # wait_as_usual [FAILOVER_TIMEOUT]
+    wait_as_usual() {
+      local down_after="$COOLDOWN_MS"
+      [ -e "$COOLING_DOWN" ] || down_after=$(own_down_after)
+      send_timing "$down_after" "${1:-$FAILOVER_TIMEOUT_MS}" "$RECONNECT_MS"
+    }
+
+    # Sentinel would also close every link that has been silent for half of that wait.
+    hurry() {
+      send_timing "$QUICK_DOWN_AFTER_MS" "$QUICK_TIMEOUT_MS" "$ENDLESS_MS"
+    }
+
+    # What made a master hang often follows its clients to the next, whose successor has no replica yet.
+    cool_down() {
+      : > "$COOLING_DOWN"
+      (sleep $((COOLDOWN_MS / 1000)) && rm -f "$COOLING_DOWN" && notify usual) > /dev/null &
+    }
+
+    # A vote ends the hurry, because the short wait must apply to neither the replicas nor the next
+    # master. If the election fails, Sentinel would wait twice its failover-timeout for another.
+    follow_events() {
+      local type event kind has_hung=no retries=0 election_end=0
+      while read -r type && read -r event && read -r kind _; do
+        case "$type $event $kind" in
+          'message gone'*) is_before "$election_end" || [ "$kind" != "$(named_master)" ] || hurry ;;
+          'message +sdown master') [ -e "$GONE" ] || has_hung=yes retries=$MAX_RETRIES ;;
+          'message +vote-for-leader'*)
+            wait_as_usual
+            election_end=$(($(uptime_ms) + DRAIN_MS))
+            ;;
+          'message -failover-abort'*)
+            election_end=0
+            if [ -e "$GONE" ]; then
+              hurry
+            elif [ "$retries" -gt 0 ]; then
+              retries=$((retries - 1))
+              wait_as_usual "$QUICK_TIMEOUT_MS"
+            fi
+            ;;
+          'message +switch-master'*)
+            [ "$has_hung" = no ] || cool_down
+            wait_as_usual
+            has_hung=no retries=0 election_end=0
+            ;;
+          'message -sdown master' | 'message usual'* | 'subscribe +sdown'*)
+            wait_as_usual
+            has_hung=no retries=0
+            ;;
+          'message refresh'*)
+            echo "SENTINEL DEBUG info-period $REFRESH_PERIOD_MS"
+            (sleep "$REFRESH_SECONDS" && echo "SENTINEL DEBUG info-period $INFO_PERIOD_MS") &
+            ;;
+        esac
+      done
+    }
+
+    rm -f "$EVENTS"
+    mkfifo "$EVENTS"
+    [ ! -e "$COOLING_DOWN" ] || cool_down
+    while true; do
+      subscribe +sdown -sdown +switch-master +vote-for-leader -failover-abort-not-elected \
+        -failover-abort-no-good-slave > "$EVENTS" &
+      follow_events < "$EVENTS" | "$CLI" $CLI_OPTIONS -p 26379 2> /dev/null | while read -r reply; do
+        has 'OK PONG' "${reply:-OK}" || log "safe failovers rely on this timing: $reply"
+      done
+      sleep "$RETRY_SECONDS"
+    done
   failover.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
@@ -1321,7 +1408,7 @@ data:
         kill "$SENTINEL_PID"
         no_order 'this pod has lost its network' || return
       fi
-      hears_majority "$(silent_peers "$MAX_PEER_SILENCE_MS")" ||
+      hears_majority "$(silent_peers "$LOCALHOST" "$MAX_PEER_SILENCE_MS")" ||
         no_order 'too few Sentinels are up' || return
       was_master_until_now || no_order 'the last reply from Redis is too old'
     }
@@ -1372,13 +1459,6 @@ data:
 
     SENTINEL_PID=$1
 
-    # Prints three lines for each subscription and event: "subscribe" or "message", a name, and details.
-    subscribe() {
-      "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE +sdown -sdown +switch-master +new-epoch +try-failover \
-        +vote-for-leader -failover-abort-not-elected -failover-abort-no-good-slave +selected-slave \
-        2> /dev/null
-    }
-
     # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
     allow_orders() {
       local user
@@ -1397,124 +1477,135 @@ data:
       kill -CONT "$SENTINEL_PID"
     }
 
-    # cancel REASON: sentinel.sh starts Sentinel and this script again.
+    # cancel REASON: sentinel.sh starts over. A Sentinel that went on could still save its choice.
     cancel() {
       log "canceling the failover: $*"
-      kill "$SENTINEL_PID"
-      resume_sentinel
-      exit
+      kill -KILL "$SENTINEL_PID"
+      exit 1
     }
 
-    # server_of MEMBER: this pod's Service may be gone before the pod is.
-    server_of() {
-      if [ "$1" = "$SELF" ]; then echo "$LOCALHOST"; else echo "$1"; fi
-    }
-
-    # guard_order MASTER: two orders at once could promote two replicas, in the same epoch.
+    # Two orders at once could promote two replicas, in the same epoch.
     guard_order() {
       suspend_sentinel
-      case $(claim_writes "$(server_of "$1")" "$DRAIN_MS") in
-        silent | busy) cancel "$1 is slow, or another failover is under way" ;;
+      case $(claim_writes "$server" "$DRAIN_MS") in
+        silent | busy) cancel "$master is slow, or another failover is under way" ;;
       esac
       resume_sentinel
     }
 
-    # stop_writes MASTER: prints what pause_writes does.
-    stop_writes() {
-      local offset
-      if [ -e "$GONE" ]; then
-        echo silent # it has paused its own writes
-        return
-      fi
-      offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
-      if [ "$offset" = busy ]; then
-        sleep "$FUSE_WAIT_SECONDS" # its own pod is about to end it
-        offset=$(pause_writes "$(server_of "$1")" "$DRAIN_MS")
-      fi
-      echo "$offset"
-    }
-
-    # is_member HOST PORT: after scaling up, this pod does not know the new members yet.
+    # After scaling up, this pod does not know the new members yet.
     is_member() {
-      [ "$2" = 6379 ] || return
-      has "$MEMBERS" "$1" || has "$(redis_info "$1")" "slave_priority:$MEMBER_PRIORITY"
+      [ "$port" = 6379 ] || return
+      has "$MEMBERS" "$choice" || has "$(redis_info "$choice")" "slave_priority:$MEMBER_PRIORITY"
     }
 
-    # replace MASTER SUCCESSOR EPOCH OFFSET: resumes Sentinel, which repeats or finishes these steps.
-    replace() {
-      local server
-      server=$(server_of "$1")
-      if ! promote "$2"; then
-        ! is_offset "$4" || pause_writes "$server" "$FENCE_MS" > /dev/null
-        resume_sentinel
-        return
-      fi
-      ! is_offset "$4" || pause_writes "$server" "$ENDLESS_MS" > /dev/null
-      gather_replicas "$2"
-      resume_sentinel
-      announce "$2" "$3" && is_offset "$4" && demote "$server" "$2"
-    }
-
-    # find_best MASTER CHOICE STATE: for a master that takes no more writes. Sentinel puts priority
-    # before data, and overlooks a member that Redis's own FAILOVER, or an interrupted failover, has
-    # promoted. Prints nothing on a doubt, as when the choice is silent: it may have the most data.
-    # Prints "held" if the choice got priority 0 after Sentinel last asked it.
-    find_best() {
-      local choice="$2" state="$3" rivals classes acting
-      rivals=$(list_members | grep -vxF -e "$1" -e "$choice")
-      classes=$(in_parallel "$choice $rivals" classify "$1" any)
-      acting=$(field "$classes" acting)
-      set -- $(rank_successors "$classes")
-      case "$state $classes " in
-        replica*acting:*) echo "$acting" ;;
-        *"held:$choice"[[:space:]]*) echo "${acting:-held}" ;;
-        *"successor:$choice ${2-} "*) echo "$choice" ;; # it has as much data as the first
-        *"successor:$choice "*) echo "$1" ;;
-        *) echo "$acting" ;;
-      esac
-    }
-
-    # overrule BEST EPOCH: the announcement outlives this script, to reach this pod's next Sentinel too.
-    overrule() {
-      promote "$1" || return
-      gather_replicas "$1"
-      (announce "$1" "$2" &)
-      cancel "$1 has newer data than Sentinel's choice, and is promoted instead"
-    }
-
-    # guard_choice MASTER CHOICE PORT EPOCH IS_DOWN: Sentinel would promote its choice at its next tick.
-    # If this script is late, a cancellation still saves the writes until Sentinel names the new master.
-    guard_choice() {
-      local master="$1" choice="$2" best="$2" deadline offset
-      suspend_sentinel
-      if [ "$(named_master)" != "$master" ]; then
-        resume_sentinel
-        return
-      fi
-      if ! is_member "$choice" "$3"; then
-        redis "$choice" -p "$3" CONFIG SET replica-priority 0 > /dev/null
-        cancel "$choice is not a member. Its replica-priority is now 0"
-      fi
-      # end_hung_master may have come too late to ask this Sentinel.
-      [ "$master $5" != "$SELF yes" ] || end_if_hung
-      deadline=$(($(uptime_ms) + PROMOTE_WITHIN_MS))
-      offset=$(stop_writes "$master")
-      if [ "$offset" = busy ] || [ "$offset $5" = 'silent no' ]; then
-        cancel "$master may go on to acknowledge writes"
-      elif ! is_offset "$offset"; then
-        best=$(find_best "$master" "$choice" "$offset")
-        [ "$best" != held ] || cancel "$choice must not be promoted"
-      elif ! has_class "$(await_replicas "$choice" "$master" "$offset" "$SUSPEND_MS")" successor ||
-        ! is_before "$deadline"; then
-        send "$(server_of "$master")" "$(restore_commands repl-ping-replica-period)" > /dev/null
-        cancel "$choice lacks writes, or is silent"
-      fi
-      if [ "$best" = "$choice" ]; then
-        replace "$master" "$choice" "$4" "$offset"
+    # Prints what pause_writes does, or "gone" if it has paused itself, or "back" in an election.
+    stop_writes() {
+      local writes
+      if [ -e "$GONE" ]; then
+        writes=gone
+      elif [ "$is_order $is_down" = 'no no' ] && [ "$(redis "$server" PING)" = PONG ]; then
+        writes=back
       else
-        ! has "$MEMBERS" "$best" || overrule "$best" "$4"
-        resume_sentinel
+        writes=$(pause_writes "$server" "$DRAIN_MS")
       fi
+      if [ "$writes" = busy ]; then
+        sleep "$FUSE_WAIT_SECONDS" # its own pod is about to end it
+        writes=$(pause_writes "$server" "$DRAIN_MS")
+      fi
+      echo "$writes"
+    }
+
+    # The choice must have every write of a master that answers. Without one, the members are compared.
+    classify_replicas() {
+      if is_offset "$writes"; then
+        await_replicas "$choice" "$master" "$writes" "$CATCH_UP_WITHIN_MS"
+      else
+        in_parallel "$choice $(list_members | grep -vxF -e "$master" -e "$choice")" \
+          classify "$master" any
+      fi
+    }
+
+    # Prints "promote HOST", "cancel REASON" or "leave". Sentinel puts priority before data, and
+    # overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
+    decide() {
+      local acting best best_offset offset
+      acting=$(field "$classes" acting)
+      read -r best best_offset _ << END
+    $(rank_successors "$classes")
+    END
+      offset=$(field "$classes" successor | awk -v host="$choice" '$1 == host { print $2 }')
+      if [ "$named" != "$master" ]; then
+        echo leave # Sentinel was faster
+      elif [ "$is_member" = no ]; then
+        echo "cancel $choice is not a member"
+      elif [ "$writes" = back ]; then
+        echo "cancel $master answers again"
+      elif [ "$writes" = busy ] || [ "$writes $is_down" = 'silent no' ]; then
+        echo "cancel $master may go on to acknowledge writes"
+      elif is_offset "$writes" && { [ -z "$offset" ] || [ "$is_late" = yes ]; }; then
+        echo "cancel $choice lacks writes, or is silent"
+      elif has "$MEMBERS" "$acting" && { [ "$writes" = replica ] || [ -z "$offset" ]; }; then
+        echo "promote $acting"
+      elif has "$classes" "held:$choice"; then
+        echo "cancel $choice must not be promoted"
+      elif [ -z "$offset" ]; then
+        echo leave # a choice that is silent may have the most data
+      elif [ "$offset" = "$best_offset" ]; then
+        echo "promote $choice"
+      else
+        echo "promote $best"
+      fi
+    }
+
+    # Sentinel repeats or finishes these steps.
+    replace_master() {
+      local is_promoted=yes duration="$ENDLESS_MS" timer
+      (sleep "$(seconds $((deadline + OVERTIME_MS - $(uptime_ms))))" && resume_sentinel) &
+      timer=$!
+      promote "$choice" || is_promoted=no duration=$FENCE_MS
+      ! is_offset "$writes" || pause_writes "$server" "$duration" > /dev/null
+      [ "$is_promoted" = no ] || gather_replicas "$choice"
+      kill "$timer" 2> /dev/null
+      resume_sentinel
+      [ "$is_promoted" = yes ] && announce "$choice" "$epoch" && is_offset "$writes" &&
+        demote "$server" "$choice"
+    }
+
+    # overrule BEST: the announcement outlives this script, to reach this pod's next Sentinel too.
+    overrule() {
+      if promote "$1"; then
+        gather_replicas "$1"
+        (announce "$1" "$epoch" &)
+      fi
+      cancel "$1 has newer data than Sentinel's choice"
+    }
+
+    # Sentinel would promote its choice at its next tick. If this script is late, a cancellation still
+    # saves the writes until Sentinel names the new master.
+    guard_choice() {
+      local deadline named is_member=yes is_late=no writes classes verdict
+      suspend_sentinel
+      deadline=$(($(uptime_ms) + DECIDE_MS))
+      named=$(named_master)
+      # end_hung_master may have come too late to ask this Sentinel.
+      [ "$named $is_down" != "$SELF yes" ] || end_if_hung &
+      is_member || is_member=no
+      writes=$(stop_writes)
+      classes=$(classify_replicas)
+      is_before "$deadline" || is_late=yes
+
+      verdict=$(decide)
+      case $verdict in
+        "promote $choice") replace_master ;;
+        promote*) overrule "${verdict#* }" ;;
+        cancel*)
+          [ "$is_member" = yes ] || redis "$choice" -p "$port" CONFIG SET replica-priority 0
+          ! is_offset "$writes" || send "$server" "$(restore_commands repl-ping-replica-period)"
+          cancel "${verdict#* }"
+          ;;
+        *) resume_sentinel ;;
+      esac > /dev/null
     }
 
     # A vote comes at least two ticks before a promotion.
@@ -1526,57 +1617,31 @@ data:
         healthy_replicas | grep -qvx 0 && end_if_hung
     }
 
-    # is_hurried RETRIES: Sentinel's waits are shortened.
-    is_hurried() {
-      [ -e "$GONE" ] || [ "$1" -gt 0 ]
-    }
-
-    # Sentinel would wait twice its failover-timeout.
-    hurry_next_election() {
-      wait # for tune_sentinel
-      tell_sentinel "SET $MASTER_NAME failover-timeout $QUICK_TIMEOUT_MS"
-    }
-
     # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
-    # the master is not down. What can wait runs in the background, or this script would be late.
+    # the master is not down. This pod's Service may be gone before the pod is.
     follow_events() {
       local type event kind address port
-      local is_down=no was_down=no master='' highest_epoch=0 epoch=0 retries=0
+      local is_down=no is_order=no master='' server='' choice highest_epoch=0 epoch=0
       while read -r type && read -r event && read -r kind _ address port _; do
         case "$type $event $kind" in
           'subscribe +selected-slave'*) allow_orders ;;
           'message +sdown master') is_down=yes ;;
+          'message -sdown master' | 'message +switch-master'*) is_down=no ;;
           'message +new-epoch'*) highest_epoch=$kind ;;
+          'message +vote-for-leader'*) end_hung_master & ;;
           'message +try-failover'*)
-            master=$address epoch=$highest_epoch was_down=$is_down
-            [ "$is_down" = yes ] || guard_order "$master"
+            master=$address server=$address epoch=$highest_epoch is_order=no
+            [ "$master" != "$SELF" ] || server=$LOCALHOST
+            [ "$is_down" = yes ] || { is_order=yes && guard_order; }
             ;;
-          'message +vote-for-leader'*)
-            end_hung_master &
-            # The short waits must not apply to the replicas, or to the next master.
-            ! is_hurried "$retries" || tune_sentinel &
-            ;;
-          'message +selected-slave'*) guard_choice "$master" "$address" "$port" "$epoch" "$was_down" ;;
-          'message -failover-abort'*)
-            if [ -e "$GONE" ] || { [ "$is_down" = yes ] && [ "$retries" -lt "$MAX_RETRIES" ]; }; then
-              retries=$((retries + 1))
-              hurry_next_election
-            fi
-            ;;
-          'message -sdown master') # also after the vote of a quick election
-            [ "$retries" = 0 ] || tune_sentinel &
-            is_down=no retries=0
-            ;;
-          'message +switch-master'*)
-            ! is_hurried "$retries" || tune_sentinel &
-            is_down=no retries=0
-            ;;
+          'message +selected-slave'*) choice=$address && guard_choice ;;
         esac
       done
+      return 0
     }
 
-    while true; do
-      subscribe | follow_events
+    while (subscribe +sdown -sdown +switch-master +new-epoch +vote-for-leader +try-failover \
+      +selected-slave &) | follow_events; do
       sleep "$BUSY_SECONDS"
     done
   group.sh: |
@@ -1708,6 +1773,63 @@ data:
     print_setting() {
       printf '%s "%s"\n' "$1" "$(escape "$2")"
     }
+  heartbeat.sh: |
+    #!/bin/sh
+    # Called by: init.sh. Runs beside Redis for as long as that runs.
+    # Changes:   on a master, publishes a heartbeat. Pauses its writes while it is cut off, because the
+    #            others replace it before min-replicas-to-write takes effect.
+    . /etc/redis/library.sh
+
+    REQUESTS=/run/redis/heartbeat-requests
+    REPLIES=/run/redis/heartbeat-replies
+
+    # ask COMMAND: sets reply. Exits on a message of the CLI's own, to be started again.
+    ask() {
+      echo "$1" >&3 && read -r reply <&4 || exit
+      case $reply in
+        [0-9\"]* | ERROR,*) ;;
+        *) exit 1 ;;
+      esac
+    }
+
+    # is_unconfirmed MILLISECONDS: it takes writes, although too few replicas have the last heartbeat.
+    is_unconfirmed() {
+      ask "WAIT $MIN_REPLICAS $1" && [ "$reply" -lt "$MIN_REPLICAS" ] 2> /dev/null || return
+      set -- "$(field "$(local_info)" min_slaves_good_slaves)"
+      [ "${1:-$MIN_REPLICAS}" -ge "$MIN_REPLICAS" ]
+    }
+
+    # In either direction. A replica that only lags accepts connections, and its Sentinel hears ours.
+    is_cut_off() {
+      local REPLY_SECONDS="$KNOCK_SECONDS" count
+      count=$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS" | sort -u | wc -l)
+      is_majority $((count + 1)) || return 0
+      ! hears_majority "$(in_parallel "$OTHERS" silent_peers "$SILENT_MS" | grep "^$SELF ")"
+    }
+
+    # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
+    beat() {
+      ask "PUBLISH $CHANNEL heartbeat"
+      is_unconfirmed "$CONFIRM_MS" && is_cut_off || return
+      log 'cut off from the other members: pausing writes'
+      while is_unconfirmed "$RENEW_MS"; do
+        ask "CLIENT PAUSE $LEASE_MS WRITE"
+      done
+    }
+
+    # At maxclients, Redis would refuse a new connection, so this one stays open.
+    rm -f "$REQUESTS" "$REPLIES"
+    mkfifo "$REQUESTS" "$REPLIES"
+    "$CLI" $CLI_OPTIONS --csv < "$REQUESTS" > "$REPLIES" 2>&1 &
+    exec 3> "$REQUESTS" 4< "$REPLIES"
+    while ask ROLE; do
+      if [ "${reply%%,*}" = '"master"' ]; then
+        beat
+        sleep "$WATCH_SECONDS"
+      else
+        sleep "$BUSY_SECONDS"
+      fi
+    done
   library.sh: |
     # shellcheck disable=SC2034
     # Sourced by: every script. topology.sh has an overview of them.
@@ -1864,9 +1986,7 @@ data:
     gather_replicas() {
       local host port
       sed -n 's/^sentinel known-replica [^ ]* //p' "$SENTINEL_CONF" | while read -r host port; do
-        [ "$host $port" != "$1 6379" ] || continue
-        # A replica rejects WAIT. If a later failover has promoted it, the CLI times out there instead.
-        printf '%s\n' 'WAIT 99 0' "REPLICAOF $1 6379" | redis "$host" -p "$port" > /dev/null &
+        [ "$host $port" = "$1 6379" ] || replicate "$host" "$port" "$1" &
       done
       redis "$1" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS" > /dev/null
     }
@@ -1955,7 +2075,7 @@ data:
       case $1 in *min_slaves_good_slaves:*) return 1 ;; esac
       is_master "$1" && [ ! -e "$STOPPING" ] &&
         has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS" &&
-        [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
+        [ -z "$(redis "$LOCALHOST" PUBLISH "$CHANNEL" paused)" ]
     }
 
     # fence.sh may be killed before it announces the next master, or a demotion may time out. Sentinel
@@ -2071,8 +2191,14 @@ data:
     # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
     confirm_writes() {
       [ ! -e "$HOOK_ENDED" ] || return 0
-      send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" "$REJECT_WRITES" 'PUBLISH stopping now' \
+      send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" "$REJECT_WRITES" "PUBLISH $CHANNEL stopping" \
         "WAIT $((MEMBER_COUNT - 1)) 0" 'CONFIG SET shutdown-timeout 0 hz 100' > /dev/null
+    }
+
+    run_helper() {
+      until sh "/etc/redis/$1"; do
+        sleep "$BUSY_SECONDS"
+      done
     }
 
     # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
@@ -2082,7 +2208,7 @@ data:
       rm -f "$HOOK_ENDED" "$FUSE"
       mkfifo "$FUSE"
       for helper in $HELPERS; do
-        sh "/etc/redis/$helper" 9>&- &
+        (exec 9>&- && run_helper "$helper") &
       done
       "$SERVER" "$REDIS_CONF" &
       redis_pid=$!
@@ -2095,14 +2221,17 @@ data:
     # Reads:  the reply to SENTINEL SENTINELS: names and values, one on each line.
     # Takes:  limit for a PING and hello_limit for a hello, in milliseconds.
     # Prints: "ADDRESS WAIT" for each Sentinel that is silent for that long, or disconnected.
+    # Fails without a reply.
 
     name == "ip" { address = $0 }
     name == "flags" { is_closed = ($0 ~ /disconnected/) }
     name == "last-ping-sent" { wait = $0 + 0 }
+    name == "last-ok-ping-reply" && is_closed && !wait { wait = $0 + 0 }
     name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
       print address, wait
     }
     { name = $0 }
+    END { exit address == "" }
   startup.sh: |
     # Sourced by: the scripts that start a server in a group of several, such as init.sh.
     # Changes:    nothing by itself. This adds to container.sh what lets members compare their disks.
@@ -2204,7 +2333,7 @@ data:
     # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
     # Usage:     without arguments by sentinel.sh, in case the previous Sentinel exited before that
     # Changes:   saves Sentinel's state. If this pod's Redis was the master and still acts as one, makes
-    #            it a replica, or ends it if it hangs.
+    #            it a replica, or ends it if it hangs. Has a replica follow the new master.
     # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
     . /etc/redis/library.sh
     . /etc/redis/writes.sh
@@ -2230,6 +2359,12 @@ data:
       ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
     }
 
+    # follow OLD_MASTER NEW_MASTER: gather_replicas may not have reached this replica.
+    follow() {
+      has "$(local_info)" "master_host:$1" && [ "$(named_master)" = "$2" ] &&
+        replicate "$LOCALHOST" 6379 "$2"
+    }
+
     # A replica that has just been promoted, and is about to be announced, is not held back yet.
     after_start() {
       local master
@@ -2244,7 +2379,11 @@ data:
       after_start
     else
       save_state &
-      [ "$4" != "$SELF" ] || after_switch "$6"
+      case $SELF in
+        "$4") after_switch "$6" ;;
+        "$6") ;;
+        *) follow "$4" "$6" ;;
+      esac
       wait
     fi
   stop-redis.sh: |
@@ -2441,14 +2580,15 @@ data:
     # Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
     RECONNECT_MS=1000
 
-    # watch.sh asks Sentinel this often whether a PING has been unanswered for SILENT_MS. A master that
-    # is cut off then gives its replicas CONFIRM_MS, and pauses writes for LEASE_MS at a time. That is
-    # before the others can find it gone, and it outlasts their last look.
-    # Requires: PING_PERIOD_MS + 100 + SILENT_MS + WATCH_SECONDS * 1000 + CONFIRM_MS + 100 < 1000
-    # Requires: 1000 < BLIP_MS + KNOCK_MS && LEASE_MS > KNOCK_MS + 2 * RETRY_SECONDS * 1000
+    # watch.sh asks Sentinel this often whether a PING has been unanswered for SILENT_MS. A master
+    # sends a heartbeat as often, which its replicas have CONFIRM_MS to confirm. If it is cut off, it
+    # pauses writes before the others can find it gone. The pause outlasts their last look.
+    # Requires: WATCH_SECONDS * 1000 + CONFIRM_MS + KNOCK_MS + RENEW_MS < BLIP_MS
+    # Requires: LEASE_MS - RENEW_MS > KNOCK_MS + RETRY_SECONDS * 1000
     WATCH_SECONDS=0.2
     SILENT_MS=100
-    CONFIRM_MS=100
+    CONFIRM_MS=250
+    RENEW_MS=100
     LEASE_MS=500
 
     # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
@@ -2475,7 +2615,7 @@ data:
     WARM_UP_SECONDS=4
 
     # A restarted master gives Sentinel this long to promote a member that kept running.
-    # Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
+    # Requires: PROMOTION_SECONDS * 1000 > COOLDOWN_MS + DOWN_AFTER_MS
     PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
     # All waits of stop-redis.sh end this long after its start, plus COPY_SECONDS. Its last steps need
@@ -2492,14 +2632,15 @@ data:
     ENDLESS_MS=86400000
     NEVER_SECONDS=2000000
 
-    # fence.sh pauses writes for DRAIN_MS, and suspends Sentinel while the chosen replica catches up.
-    # After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
-    # Requires: SUSPEND_MS < PROMOTE_WITHIN_MS && PROMOTE_WITHIN_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
-    # Requires: PROMOTE_WITHIN_MS + JOIN_MS + 300 < TILT_MS && TILT_MS < DOWN_AFTER_MS
-    SUSPEND_MS=1500
-    PROMOTE_WITHIN_MS=2000
+    # fence.sh pauses writes for DRAIN_MS. It suspends Sentinel for DECIDE_MS, plus OVERTIME_MS for the
+    # promotion. After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+    # Requires: CATCH_UP_WITHIN_MS < DECIDE_MS && DECIDE_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
+    # Requires: DECIDE_MS + OVERTIME_MS + 500 < TILT_MS && TILT_MS < DOWN_AFTER_MS
+    CATCH_UP_WITHIN_MS=1500
+    DECIDE_MS=2000
+    OVERTIME_MS=500
     DRAIN_MS=3000
-    TILT_MS=3000
+    TILT_MS=3500
 
     # A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
     # election waits for that.
@@ -2537,15 +2678,16 @@ data:
     # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
     STAGGER_MS=200
 
-    # Sentinel waits this long for votes, plus up to a second. The first is its default.
-    ELECTION_MS=10000
-    QUICK_ELECTION_MS=400
+    # Sentinel waits this long for votes, plus up to a second. Its default is 10 s.
+    ELECTION_MS=400
 
     # A Sentinel whose election has failed gets this failover-timeout until its next vote, and so tries
-    # again within 1.5 s. It does so MAX_RETRIES times, or for as long as watch.sh hastens elections.
+    # again at once. It does so MAX_RETRIES times, or for as long as the master's pod is gone.
     QUICK_TIMEOUT_MS=250
-    RETRY_ELECTION_MS=1000
     MAX_RETRIES=3
+
+    # The successor of a master that hung is not replaced for a hang in this time.
+    COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
     # A stopping master that reaches no other pod for this long has been deleted by force.
     LOST_NETWORK_SECONDS=0.5
@@ -2591,22 +2733,36 @@ data:
     #                            sentinel   sentinel.sh     runs Sentinel, and the listeners beside it
     #   preStop                  redis      stop-redis.sh   takes the shortcut, or prepares an order
     #   SIGTERM                  redis      run-redis.sh    hurries a master whose hook was cut short
+    #                            sentinel   sentinel.sh     waits for Redis's exit and the failover
     #   Redis exits              sentinel   failover.sh     takes the shortcut, or gives an order
-    #   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
+    #   a pod falls silent       sentinel   watch.sh        finds out whether the master's pod is gone
+    #   a pod is gone, a vote    sentinel   elections.sh    sets how long Sentinel waits
     #   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
-    #   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
+    #   a new master             sentinel   step-down.sh    saves it, and has this member follow it
+    #   replicas don't confirm   redis      heartbeat.sh    pauses a master that is cut off
+    #   a renewed certificate    redis      reload-tls.sh   has Redis load it
+    #                            sentinel   tls.sh          restarts Sentinel
     #   timer                    redis      reconcile.sh    releases, holds back or unpauses this member
+    #                            redis      renew-links.sh  has the Sentinels reconnect, once
     #                            sentinel   report-disk.sh  tells the other pods what is on this disk
+    #                            sentinel   valkey.sh       restarts a Sentinel that has stale votes
+    #
+    # A dead node is noticed by heartbeat.sh in its own pod, and by watch.sh in the others. Then come
+    # elections.sh, Sentinel's election, fence.sh in the winner's pod, and step-down.sh in all.
     #
     #   SIGNAL         FROM                    TO                         MEANING
     #   STOPPING       stop-redis.sh           all                        the preStop hook has begun
     #   HOOK_ENDED     stop-redis.sh           run-redis.sh, end_if_hung  it was not cut short
     #   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
     #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
-    #   GONE           watch.sh                fence.sh                   the master's pod is gone
+    #   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
+    #   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
+    #   COOLING_DOWN   elections.sh            its next run               the last master hung
     #   FUSE           end_if_hung             run-redis.sh               kill Redis
     #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
     #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
+    #   no more PINGs  pause_writes            reconcile.sh               the pause is a failover's
+    #   a client name  report-disk.sh          disk_report, in any pod    what is on this disk
     #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
     #
     # timing.sh lists the scripts' waits.
@@ -2618,9 +2774,13 @@ data:
     REDIS_LOCK=/data/lock
     ORDER_LOCK=/run/redis/order.lock
     GONE=/run/redis/gone
+    EVENTS=/run/redis/shared/events
+    COOLING_DOWN=/run/redis/cooling-down
     FUSE=/run/redis/shared/fuse
     SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
     SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
+
+    CHANNEL=__scripts__ # all that they publish goes there; users may not
 
     # Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
     MEMBER_PRIORITY=99
@@ -2645,6 +2805,12 @@ data:
       echo "${seconds%.*}${seconds#*.}0"
     }
 
+    # seconds MILLISECONDS: at least 0.
+    seconds() {
+      set -- $(($1 > 0 ? $1 : 0))
+      printf '%d.%03d\n' $(($1 / 1000)) $(($1 % 1000))
+    }
+
     # is_before DEADLINE: a value of uptime_ms.
     is_before() {
       [ "$(uptime_ms)" -lt "$1" ]
@@ -2658,13 +2824,13 @@ data:
       [ "$1" -gt $((MEMBER_COUNT / 2)) ]
     }
 
-    # knock HOST SECONDS: prints the ports that accept a connection. Without a login or a handshake,
+    # knock HOST SECONDS: prints it for each port that accepts. Without a login or a handshake,
     # only the kernel has to answer, so a busy pod passes.
     knock() (
       unset REDISCLI_AUTH
       for port in 6379 26379; do
         error=$(timeout "$2" "$CLI" -h "$1" -p "$port" < /dev/null 2>&1) && [ -z "$error" ] &&
-          echo "$port" &
+          echo "$1" &
       done
       wait
     )
@@ -2717,11 +2883,11 @@ data:
         sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
     }
 
-    # silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
-    # pod's unanswered for that long, or is out of touch.
+    # silent_peers HOST MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of
+    # that pod's unanswered for that long, or is out of touch.
     silent_peers() {
-      sentinel SENTINELS "$MASTER_NAME" |
-        awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
+      redis "$1" -p 26379 SENTINEL SENTINELS "$MASTER_NAME" |
+        awk -v limit="$2" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
     }
 
     # hears_majority SILENT_PEERS
@@ -2760,28 +2926,25 @@ data:
         sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
     }
 
-    # tell_sentinel SUBCOMMAND...: succeeds if this pod's Sentinel accepts them all.
-    tell_sentinel() {
-      [ "$(printf 'SENTINEL %s\n' "$@" | redis "$LOCALHOST" -p 26379 | grep -cx OK)" = $# ]
-    }
-
     own_down_after() {
       echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
     }
 
-    # Gives Sentinel its usual timing, some of which only SENTINEL DEBUG offers. See timing.sh.
-    tune_sentinel() {
-      tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
-        "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
-        "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
-        "DEBUG min-link-reconnect-period $RECONNECT_MS tilt-trigger $TILT_MS"
+    # subscribe EVENT...: prints three lines for each subscription and event: "subscribe" or "message",
+    # a name, and details.
+    subscribe() {
+      "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE "$@" 2> /dev/null
+    }
+
+    # notify EVENT [DETAILS]: sends elections.sh an event in that form.
+    notify() {
+      printf 'message\n%s\n%s\n' "$1" "${2-}" 1<> "$EVENTS"
     }
 
     # Has Sentinel read each replica's priority and offset now.
     refresh_sentinel() {
-      tell_sentinel "DEBUG info-period $REFRESH_PERIOD_MS"
+      notify refresh
       sleep "$REFRESH_SECONDS"
-      tell_sentinel "DEBUG info-period $INFO_PERIOD_MS"
     }
 
     # Prints the path of the file that Sentinel's last run has left.
@@ -2830,8 +2993,7 @@ data:
   watch.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   tunes Sentinel: see timing.sh. While the master's pod is gone, creates GONE and
-    #            shortens Sentinel's wait. While this pod is a cut-off master, pauses its writes.
+    # Changes:   creates GONE while the master's pod is gone, and has elections.sh hurry.
     # The kernel of a busy pod still accepts connections, and a dead node's does not. So Sentinel can be
     # patient with the first, and quick with the second. It still takes a majority to replace a master.
     . /etc/redis/library.sh
@@ -2850,43 +3012,6 @@ data:
             n
             /disconnected|^[0-9]{3}/ { g; /^(${known:--})$/! { p; q; }; }
           }" | grep -q . || sleep "$RETRY_SECONDS"
-    }
-
-    # --- On the master.
-
-    # is_alone INFO OFFSET: it takes writes, although too few replicas have confirmed any after OFFSET.
-    is_alone() {
-      local good offset confirmed=0
-      good=$(field "$1" min_slaves_good_slaves)
-      is_master "$1" && [ "${good:--1}" -ge "$MIN_REPLICAS" ] || return
-      for offset in $(echo "$1" | sed -n 's/^slave[0-9]*:.*,offset=\([0-9]*\),.*/\1/p'); do
-        [ "$offset" -le "$2" ] || confirmed=$((confirmed + 1))
-      done
-      [ "$confirmed" -lt "$MIN_REPLICAS" ]
-    }
-
-    # Until the replicas answer, or min-replicas-to-write takes over. The pause is short and renewed,
-    # because CLIENT UNPAUSE would also end that of a failover.
-    pause_while_alone() {
-      local info offset
-      info=$(local_info)
-      offset=$(field "$info" master_repl_offset)
-      is_alone "$info" "$offset" || return
-      set -- $(send "$LOCALHOST" 'PUBLISH alone now' "WAIT $MIN_REPLICAS $CONFIRM_MS")
-      [ "${2-}" -lt "$MIN_REPLICAS" ] 2> /dev/null || return
-      "$CLI" $CLI_OPTIONS -r -1 -i "$RETRY_SECONDS" CLIENT PAUSE "$LEASE_MS" WRITE > /dev/null 2>&1 &
-      log 'cut off from the other members: pausing writes'
-      while is_alone "$(local_info)" "$offset"; do
-        sleep "$RETRY_SECONDS"
-      done
-      kill $! 2> /dev/null
-    }
-
-    # --- On a replica.
-
-    # seconds MILLISECONDS
-    seconds() {
-      printf '%d.%03d\n' $(($1 / 1000)) $(($1 % 1000))
     }
 
     # has_just_closed MASTER: a blip closes no connection, but an exit does.
@@ -2915,65 +3040,38 @@ data:
       wait $! && [ "$QUICK_FAILOVER" = yes ]
     }
 
-    # Sentinel would also close every link that has been silent for half of that wait. And after a split
-    # vote, it would go on waiting for votes for seconds.
-    shorten_wait() {
-      tell_sentinel "DEBUG min-link-reconnect-period $ENDLESS_MS election-timeout $QUICK_ELECTION_MS" \
-        "SET $MASTER_NAME down-after-milliseconds $QUICK_DOWN_AFTER_MS"
+    # answers_again MASTER: on Sentinel's open connection, or on a new one.
+    answers_again() {
+      local silent
+      silent=$(silent_peers "$LOCALHOST" "$SILENT_MS") && ! has "$silent" "$1" ||
+        ! is_unreachable "$1" "$KNOCK_SECONDS"
     }
 
-    is_still_master() {
-      no_failover_in_progress && [ "$(named_master)" = "$1" ]
-    }
-
-    # hurry MASTER: until it is replaced or back, or the usual wait is over. fence.sh restores the wait
-    # at each vote, so it is shortened again for as long as no failover comes of that.
-    hurry() {
-      local next=0 deadline=$(($(uptime_ms) + DOWN_AFTER_MS + RETRY_ELECTION_MS))
-      log "the pod of $1 is gone: hastening the election"
+    # report_gone MASTER: until it is replaced or back, or the usual wait is over.
+    report_gone() {
+      local deadline=$(($(uptime_ms) + DOWN_AFTER_MS))
       : > "$GONE"
-      while [ "$(named_master)" = "$1" ] && is_before "$deadline"; do
-        if [ "$next" = 0 ] || { ! is_before "$next" && is_still_master "$1"; }; then
-          shorten_wait
-          next=$(($(uptime_ms) + RETRY_ELECTION_MS))
-        fi
+      notify gone "$1"
+      log "the pod of $1 is gone: hastening the election"
+      while [ "$(named_master)" = "$1" ] && is_before "$deadline" && ! answers_again "$1"; do
         sleep "$RETRY_SECONDS"
-        is_unreachable "$1" "$KNOCK_SECONDS" || break
       done
       rm "$GONE"
-      retry "$STOP_SECONDS" tune_sentinel || exit
-      tell_sentinel "DEBUG election-timeout $ELECTION_MS"
-      is_before "$deadline"
+      notify usual
     }
 
-    main() {
-      local silent master given_up=''
-      rm -f "$GONE"
-      until retry "$IDLE_SECONDS" tune_sentinel; do
-        log 'SENTINEL DEBUG fails; safe failovers rely on it'
-      done
-      while true; do
-        silent=$(silent_peers "$SILENT_MS")
-        master=$(named_master)
-        has "$silent" "$given_up" || given_up=''
-        if [ "$master" = "$SELF" ] && ! hears_majority "$silent"; then
-          pause_while_alone || sleep "$BUSY_SECONDS"
-        elif has "$silent" "$master" && [ "$master" != "$given_up" ]; then
-          set -- ${silent##*"$master "}
-          if is_gone "$master" "$1"; then
-            hurry "$master" || given_up=$master
-          elif [ "$1" -lt "$DOWN_AFTER_MS" ]; then
-            sleep "$RETRY_SECONDS"
-          else # the pod is there, but its Sentinel is down
-            sleep "$BUSY_SECONDS"
-          fi
-        else
-          wait_for_silence "$silent"
-        fi
-      done
-    }
-
-    main
+    while true; do
+      silent=$(silent_peers "$LOCALHOST" "$SILENT_MS")
+      master=$(named_master)
+      set -- ${silent##*"$master "}
+      if ! has "$silent" "$master" || [ "$1" -ge "$DOWN_AFTER_MS" ]; then
+        wait_for_silence "$silent"
+      elif is_gone "$master" "$1"; then
+        report_gone "$master"
+      else
+        sleep "$RETRY_SECONDS"
+      fi
+    done
   writes.sh: |
     # shellcheck disable=SC2034
     # Sourced by: the scripts that take part in a failover.
@@ -3019,7 +3117,7 @@ data:
     # claim_writes HOST MILLISECONDS: the same, for the first failover that asks. The pause blocks the
     # PUBLISH of any other, to which the master is then silent.
     claim_writes() {
-      pause_writes "$1" "$2" MULTI 'PUBLISH failover now' "CLIENT PAUSE $2 WRITE" EXEC
+      pause_writes "$1" "$2" MULTI "PUBLISH $CHANNEL failover" "CLIENT PAUSE $2 WRITE" EXEC
     }
 
     is_offset() {
@@ -3038,6 +3136,12 @@ data:
     resume_commands() {
       restore_commands 'min-replicas-to-write|repl-ping-replica-period'
       echo 'CLIENT UNPAUSE'
+    }
+
+    # replicate HOST PORT MASTER: a replica rejects WAIT. If a later failover has promoted it, the CLI
+    # times out there instead.
+    replicate() {
+      printf '%s\n' 'WAIT 99 0' "REPLICAOF $3 6379" | redis "$1" -p "$2" > /dev/null
     }
 
     # demote HOST NEW_MASTER: one transaction, or a client in BLPOP would get the error UNBLOCKED, on

@@ -19,7 +19,8 @@ export interface FailoverProps {
    * with TLS the handshakes of all clients with a new master.
    *
    * A master whose pod accepts no connections, as on a dead node, is replaced after about two
-   * seconds. If you set more than 4s, Sentinel waits that long for such a master too.
+   * seconds. **More than 4s turns this quick failover off:** a dead node then stops writes for the
+   * whole `downAfter`. The default with TLS keeps it on.
    *
    * @default - 4s. With TLS, 10s, or your `timeout` if that is shorter. Always at least 1s more
    * than `minReplicasMaxLag`.

@@ -8,12 +8,13 @@ const { clusterProject, project, tier } = require('../support/jest-base');
  * @param {string} displayName also names a job in tools/testing/jobs.sh
  * @param {string} files a glob in test/integration/
  * @param {string} [engine]
+ * @param {boolean} [hasTls]
  */
-const restOf = (displayName, files, engine) => ({
+const restOf = (displayName, files, engine, hasTls) => ({
   ...project,
   displayName,
   testMatch: [`<rootDir>/test/integration/${files}.test.ts`],
-  globals: { IS_NIGHTLY: true, NIGHTLY_ENGINE: engine },
+  globals: { IS_NIGHTLY: true, NIGHTLY_ENGINE: engine, NIGHTLY_TLS: hasTls },
 });
 
 /** The files that call `enginesForTier()`. */
@@ -33,6 +34,10 @@ module.exports = {
     restOf('second-engines', `{${WITH_SECOND_ENGINES}}`),
     restOf('triggers-redis', 'sentinel/triggers', 'redis-8.2'),
     restOf('triggers-valkey', 'sentinel/triggers', 'valkey-9.1'),
+    restOf('gray-redis', 'sentinel/gray-failures', 'redis-8.2'),
+    restOf('gray-valkey', 'sentinel/gray-failures', 'valkey-9.1'),
+    restOf('gray-redis-tls', 'sentinel/gray-failures', 'redis-8.8', true),
+    restOf('gray-valkey-tls', 'sentinel/gray-failures', 'valkey-9.1', true),
     restOf('shards-redis', 'shards/shards', 'redis-8.6'),
     restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),
     restOf('shapes-redis', 'data-shapes/*', 'redis-8.6'),

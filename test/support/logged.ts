@@ -11,6 +11,7 @@ export const LOGGED = {
   silentTooLong: 'the last reply from Redis is too old',
   canceledFailover: 'canceling the failover',
   masterIsGone: 'is gone: hastening',
+  cutOff: 'cut off from the other members',
   steppingDown: 'stepping down',
   rejectingWrites: 'rejecting writes',
   holdingBackReplicas: 'holding back stale',

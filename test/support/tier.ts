@@ -3,12 +3,19 @@
 
 import { createHash } from 'node:crypto';
 
-const globals = globalThis as { IS_NIGHTLY?: boolean; NIGHTLY_ENGINE?: string };
+const globals = globalThis as {
+  IS_NIGHTLY?: boolean;
+  NIGHTLY_ENGINE?: string;
+  NIGHTLY_TLS?: boolean;
+};
 
 export const isNightly = globals.IS_NIGHTLY === true;
 
 /** The engine of this nightly job, for a file that has a job for each engine. */
 export const nightlyEngine = globals.NIGHTLY_ENGINE;
+
+/** Whether this nightly job runs its file with TLS. */
+export const hasNightlyTls = globals.NIGHTLY_TLS === true;
 
 /** The integration tier runs the essential scenarios, and the nightly tier the others. */
 export function isInThisTier({ isEssential = false }: { readonly isEssential?: boolean }): boolean {

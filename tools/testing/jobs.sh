@@ -52,6 +52,7 @@ list_nightly() {
   describe nightly:chart-sweeps
   describe nightly:changes-and-faults nightly:second-engines
   describe nightly:triggers-redis nightly:triggers-valkey
+  describe nightly:gray-redis nightly:gray-valkey nightly:gray-redis-tls nightly:gray-valkey-tls
   describe nightly:shards-redis nightly:shards-valkey nightly:shapes-redis nightly:shapes-valkey
   # A cluster takes CPU from other tests, so its jobs come last.
   describe test/nightly/*/ | grep -v ' cluster$'

@@ -6,7 +6,7 @@ set -eu
 folder=$1
 tools=$(dirname "$(realpath "$0")")
 conda=$(command -v micromamba || command -v conda)
-packages='bzip2 dash gcc iproute2 libc6-dev make mawk openssl patchelf wget'
+packages='bzip2 dash gcc iproute2 libc6-dev make mawk nftables openssl patchelf wget'
 if [ "$2" = nightly ]; then
   packages="$packages ruby-sidekiq ruby-activesupport ruby-actioncable"
   packages="$packages php-cli php-redis php-illuminate-redis"

@@ -26,7 +26,7 @@ is_fenced() {
   case $1 in *min_slaves_good_slaves:*) return 1 ;; esac
   is_master "$1" && [ ! -e "$STOPPING" ] &&
     has "$(redis "$LOCALHOST" CONFIG GET repl-ping-replica-period)" "$NEVER_SECONDS" &&
-    [ -z "$(redis "$LOCALHOST" PUBLISH paused now)" ]
+    [ -z "$(redis "$LOCALHOST" PUBLISH "$CHANNEL" paused)" ]
 }
 
 # fence.sh may be killed before it announces the next master, or a demotion may time out. Sentinel

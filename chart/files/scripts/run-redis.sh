@@ -7,8 +7,14 @@
 # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
 confirm_writes() {
   [ ! -e "$HOOK_ENDED" ] || return 0
-  send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" "$REJECT_WRITES" 'PUBLISH stopping now' \
+  send "$LOCALHOST" "$STOP_LISTENING" "$DROP_CLIENTS" "$REJECT_WRITES" "PUBLISH $CHANNEL stopping" \
     "WAIT $((MEMBER_COUNT - 1)) 0" 'CONFIG SET shutdown-timeout 0 hz 100' > /dev/null
+}
+
+run_helper() {
+  until sh "/etc/redis/$1"; do
+    sleep "$BUSY_SECONDS"
+  done
 }
 
 # Runs Redis with REDIS_CONF, and the HELPERS beside it. The shell stays PID 1, because Redis
@@ -18,7 +24,7 @@ run_redis() {
   rm -f "$HOOK_ENDED" "$FUSE"
   mkfifo "$FUSE"
   for helper in $HELPERS; do
-    sh "/etc/redis/$helper" 9>&- &
+    (exec 9>&- && run_helper "$helper") &
   done
   "$SERVER" "$REDIS_CONF" &
   redis_pid=$!

@@ -3,8 +3,8 @@
 # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
 # Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
 #            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
-#            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
-#            helper, restarts them all; a crash of Sentinel ends the container.
+#            SIGTERM back: see exit_after_failover. If Sentinel is shut down or killed, or a
+#            helper ends, restarts them all. An error of Sentinel's ends the container.
 . /etc/redis/startup.sh
 
 ENTRYPOINT=${1:-$0}
@@ -87,7 +87,7 @@ list_children() {
 # all such pods at once. The helpers start over too, because they set up and trust one Sentinel.
 restart_in_place() {
   local pid
-  log 'Sentinel was shut down; starting over'
+  log 'Sentinel has ended; starting over'
   for pid in $helper_pids; do
     kill_tree "$pid"
   done
@@ -99,8 +99,7 @@ restart_in_place() {
 # run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
 run_helper() {
   sh "/etc/redis/$1" "$sentinel_pid"
-  kill "$sentinel_pid"
-  kill -CONT "$sentinel_pid"
+  kill -KILL "$sentinel_pid" 2> /dev/null
 }
 
 main() {
@@ -111,6 +110,7 @@ main() {
   print_config "$master" > "$SENTINEL_CONF.new"
   mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
   rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
+  rm -f "$GONE"
   save_state || log "the volume is full: Sentinel's state is not saved"
 
   log "starting Sentinel; the master is $master"
@@ -122,7 +122,9 @@ main() {
     helper_pids="$helper_pids $!"
   done
   sh /etc/redis/step-down.sh 9>&- &
-  wait "$sentinel_pid" || exit
+  wait "$sentinel_pid"
+  status=$?
+  has '0 137' "$status" || exit "$status"
   restart_in_place
 }
 

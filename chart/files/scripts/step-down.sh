@@ -2,7 +2,7 @@
 # Called by: this pod's Sentinel, whenever it learns of a new master (client-reconfig-script).
 # Usage:     without arguments by sentinel.sh, in case the previous Sentinel exited before that
 # Changes:   saves Sentinel's state. If this pod's Redis was the master and still acts as one, makes
-#            it a replica, or ends it if it hangs.
+#            it a replica, or ends it if it hangs. Has a replica follow the new master.
 # Sentinel would wait 8 seconds to do that, and could meanwhile promote it again, with stale data.
 . /etc/redis/library.sh
 . /etc/redis/writes.sh
@@ -28,6 +28,12 @@ after_switch() {
   ! is_master "$info" || [ "$(named_master)" != "$1" ] || step_down "$1"
 }
 
+# follow OLD_MASTER NEW_MASTER: gather_replicas may not have reached this replica.
+follow() {
+  has "$(local_info)" "master_host:$1" && [ "$(named_master)" = "$2" ] &&
+    replicate "$LOCALHOST" 6379 "$2"
+}
+
 # A replica that has just been promoted, and is about to be announced, is not held back yet.
 after_start() {
   local master
@@ -42,6 +48,10 @@ if [ $# = 0 ]; then
   after_start
 else
   save_state &
-  [ "$4" != "$SELF" ] || after_switch "$6"
+  case $SELF in
+    "$4") after_switch "$6" ;;
+    "$6") ;;
+    *) follow "$4" "$6" ;;
+  esac
   wait
 fi

@@ -26,14 +26,15 @@ PING_PERIOD_MS=300
 # Requires: RECONNECT_MS * 2 < DOWN_AFTER_MS
 RECONNECT_MS=1000
 
-# watch.sh asks Sentinel this often whether a PING has been unanswered for SILENT_MS. A master that
-# is cut off then gives its replicas CONFIRM_MS, and pauses writes for LEASE_MS at a time. That is
-# before the others can find it gone, and it outlasts their last look.
-# Requires: PING_PERIOD_MS + 100 + SILENT_MS + WATCH_SECONDS * 1000 + CONFIRM_MS + 100 < 1000
-# Requires: 1000 < BLIP_MS + KNOCK_MS && LEASE_MS > KNOCK_MS + 2 * RETRY_SECONDS * 1000
+# watch.sh asks Sentinel this often whether a PING has been unanswered for SILENT_MS. A master
+# sends a heartbeat as often, which its replicas have CONFIRM_MS to confirm. If it is cut off, it
+# pauses writes before the others can find it gone. The pause outlasts their last look.
+# Requires: WATCH_SECONDS * 1000 + CONFIRM_MS + KNOCK_MS + RENEW_MS < BLIP_MS
+# Requires: LEASE_MS - RENEW_MS > KNOCK_MS + RETRY_SECONDS * 1000
 WATCH_SECONDS=0.2
 SILENT_MS=100
-CONFIRM_MS=100
+CONFIRM_MS=250
+RENEW_MS=100
 LEASE_MS=500
 
 # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
@@ -60,7 +61,7 @@ MAX_HELLO_AGE_MS=3000
 WARM_UP_SECONDS=4
 
 # A restarted master gives Sentinel this long to promote a member that kept running.
-# Requires: PROMOTION_SECONDS * 1000 > 2 * DOWN_AFTER_MS
+# Requires: PROMOTION_SECONDS * 1000 > COOLDOWN_MS + DOWN_AFTER_MS
 PROMOTION_SECONDS=$((32 + DOWN_AFTER_MS / 500))
 
 # All waits of stop-redis.sh end this long after its start, plus COPY_SECONDS. Its last steps need
@@ -77,14 +78,15 @@ LOST_SERVICE_SECONDS=4
 ENDLESS_MS=86400000
 NEVER_SECONDS=2000000
 
-# fence.sh pauses writes for DRAIN_MS, and suspends Sentinel while the chosen replica catches up.
-# After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
-# Requires: SUSPEND_MS < PROMOTE_WITHIN_MS && PROMOTE_WITHIN_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
-# Requires: PROMOTE_WITHIN_MS + JOIN_MS + 300 < TILT_MS && TILT_MS < DOWN_AFTER_MS
-SUSPEND_MS=1500
-PROMOTE_WITHIN_MS=2000
+# fence.sh pauses writes for DRAIN_MS. It suspends Sentinel for DECIDE_MS, plus OVERTIME_MS for the
+# promotion. After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+# Requires: CATCH_UP_WITHIN_MS < DECIDE_MS && DECIDE_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
+# Requires: DECIDE_MS + OVERTIME_MS + 500 < TILT_MS && TILT_MS < DOWN_AFTER_MS
+CATCH_UP_WITHIN_MS=1500
+DECIDE_MS=2000
+OVERTIME_MS=500
 DRAIN_MS=3000
-TILT_MS=3000
+TILT_MS=3500
 
 # A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
 # election waits for that.
@@ -122,15 +124,16 @@ RENEW_LINKS_SECONDS=5
 # Sentinels that stand for election at the same moment can all lose, so each waits a bit longer.
 STAGGER_MS=200
 
-# Sentinel waits this long for votes, plus up to a second. The first is its default.
-ELECTION_MS=10000
-QUICK_ELECTION_MS=400
+# Sentinel waits this long for votes, plus up to a second. Its default is 10 s.
+ELECTION_MS=400
 
 # A Sentinel whose election has failed gets this failover-timeout until its next vote, and so tries
-# again within 1.5 s. It does so MAX_RETRIES times, or for as long as watch.sh hastens elections.
+# again at once. It does so MAX_RETRIES times, or for as long as the master's pod is gone.
 QUICK_TIMEOUT_MS=250
-RETRY_ELECTION_MS=1000
 MAX_RETRIES=3
+
+# The successor of a master that hung is not replaced for a hang in this time.
+COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
 # A stopping master that reaches no other pod for this long has been deleted by force.
 LOST_NETWORK_SECONDS=0.5

@@ -42,7 +42,7 @@ pause_writes() {
 # claim_writes HOST MILLISECONDS: the same, for the first failover that asks. The pause blocks the
 # PUBLISH of any other, to which the master is then silent.
 claim_writes() {
-  pause_writes "$1" "$2" MULTI 'PUBLISH failover now' "CLIENT PAUSE $2 WRITE" EXEC
+  pause_writes "$1" "$2" MULTI "PUBLISH $CHANNEL failover" "CLIENT PAUSE $2 WRITE" EXEC
 }
 
 is_offset() {
@@ -61,6 +61,12 @@ restore_commands() {
 resume_commands() {
   restore_commands 'min-replicas-to-write|repl-ping-replica-period'
   echo 'CLIENT UNPAUSE'
+}
+
+# replicate HOST PORT MASTER: a replica rejects WAIT. If a later failover has promoted it, the CLI
+# times out there instead.
+replicate() {
+  printf '%s\n' 'WAIT 99 0' "REPLICAOF $3 6379" | redis "$1" -p "$2" > /dev/null
 }
 
 # demote HOST NEW_MASTER: one transaction, or a client in BLPOP would get the error UNBLOCKED, on

@@ -28,7 +28,7 @@ may_act() {
     kill "$SENTINEL_PID"
     no_order 'this pod has lost its network' || return
   fi
-  hears_majority "$(silent_peers "$MAX_PEER_SILENCE_MS")" ||
+  hears_majority "$(silent_peers "$LOCALHOST" "$MAX_PEER_SILENCE_MS")" ||
     no_order 'too few Sentinels are up' || return
   was_master_until_now || no_order 'the last reply from Redis is too old'
 }

@@ -64,9 +64,7 @@ promote() {
 gather_replicas() {
   local host port
   sed -n 's/^sentinel known-replica [^ ]* //p' "$SENTINEL_CONF" | while read -r host port; do
-    [ "$host $port" != "$1 6379" ] || continue
-    # A replica rejects WAIT. If a later failover has promoted it, the CLI times out there instead.
-    printf '%s\n' 'WAIT 99 0' "REPLICAOF $1 6379" | redis "$host" -p "$port" > /dev/null &
+    [ "$host $port" = "$1 6379" ] || replicate "$host" "$port" "$1" &
   done
   redis "$1" WAIT $((REPLICAS_FOR_HANDOVER - 1)) "$JOIN_MS" > /dev/null
 }

@@ -16,22 +16,36 @@
 #                            sentinel   sentinel.sh     runs Sentinel, and the listeners beside it
 #   preStop                  redis      stop-redis.sh   takes the shortcut, or prepares an order
 #   SIGTERM                  redis      run-redis.sh    hurries a master whose hook was cut short
+#                            sentinel   sentinel.sh     waits for Redis's exit and the failover
 #   Redis exits              sentinel   failover.sh     takes the shortcut, or gives an order
-#   a pod falls silent       sentinel   watch.sh        hastens an election, or pauses the writes
+#   a pod falls silent       sentinel   watch.sh        finds out whether the master's pod is gone
+#   a pod is gone, a vote    sentinel   elections.sh    sets how long Sentinel waits
 #   an election or an order  sentinel   fence.sh        stops the writes, checks and promotes
-#   a new master             sentinel   step-down.sh    saves it, and demotes the previous one
+#   a new master             sentinel   step-down.sh    saves it, and has this member follow it
+#   replicas don't confirm   redis      heartbeat.sh    pauses a master that is cut off
+#   a renewed certificate    redis      reload-tls.sh   has Redis load it
+#                            sentinel   tls.sh          restarts Sentinel
 #   timer                    redis      reconcile.sh    releases, holds back or unpauses this member
+#                            redis      renew-links.sh  has the Sentinels reconnect, once
 #                            sentinel   report-disk.sh  tells the other pods what is on this disk
+#                            sentinel   valkey.sh       restarts a Sentinel that has stale votes
+#
+# A dead node is noticed by heartbeat.sh in its own pod, and by watch.sh in the others. Then come
+# elections.sh, Sentinel's election, fence.sh in the winner's pod, and step-down.sh in all.
 #
 #   SIGNAL         FROM                    TO                         MEANING
 #   STOPPING       stop-redis.sh           all                        the preStop hook has begun
 #   HOOK_ENDED     stop-redis.sh           run-redis.sh, end_if_hung  it was not cut short
 #   REDIS_LOCK     init.sh                 failover.sh, sentinel.sh   the container "redis" runs
 #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
-#   GONE           watch.sh                fence.sh                   the master's pod is gone
+#   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
+#   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
+#   COOLING_DOWN   elections.sh            its next run               the last master hung
 #   FUSE           end_if_hung             run-redis.sh               kill Redis
 #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
 #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
+#   no more PINGs  pause_writes            reconcile.sh               the pause is a failover's
+#   a client name  report-disk.sh          disk_report, in any pod    what is on this disk
 #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
 #
 # timing.sh lists the scripts' waits.
@@ -43,9 +57,13 @@ HOOK_ENDED=/run/redis/shared/hook-ended
 REDIS_LOCK=/data/lock
 ORDER_LOCK=/run/redis/order.lock
 GONE=/run/redis/gone
+EVENTS=/run/redis/shared/events
+COOLING_DOWN=/run/redis/cooling-down
 FUSE=/run/redis/shared/fuse
 SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
 SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
+
+CHANNEL=__scripts__ # all that they publish goes there; users may not
 
 # Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
 MEMBER_PRIORITY=99
@@ -70,6 +88,12 @@ uptime_ms() {
   echo "${seconds%.*}${seconds#*.}0"
 }
 
+# seconds MILLISECONDS: at least 0.
+seconds() {
+  set -- $(($1 > 0 ? $1 : 0))
+  printf '%d.%03d\n' $(($1 / 1000)) $(($1 % 1000))
+}
+
 # is_before DEADLINE: a value of uptime_ms.
 is_before() {
   [ "$(uptime_ms)" -lt "$1" ]
@@ -83,13 +107,13 @@ is_majority() {
   [ "$1" -gt $((MEMBER_COUNT / 2)) ]
 }
 
-# knock HOST SECONDS: prints the ports that accept a connection. Without a login or a handshake,
+# knock HOST SECONDS: prints it for each port that accepts. Without a login or a handshake,
 # only the kernel has to answer, so a busy pod passes.
 knock() (
   unset REDISCLI_AUTH
   for port in 6379 26379; do
     error=$(timeout "$2" "$CLI" -h "$1" -p "$port" < /dev/null 2>&1) && [ -z "$error" ] &&
-      echo "$port" &
+      echo "$1" &
   done
   wait
 )
@@ -142,11 +166,11 @@ healthy_replicas() {
     sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
 }
 
-# silent_peers MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of this
-# pod's unanswered for that long, or is out of touch.
+# silent_peers HOST MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of
+# that pod's unanswered for that long, or is out of touch.
 silent_peers() {
-  sentinel SENTINELS "$MASTER_NAME" |
-    awk -v limit="$1" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
+  redis "$1" -p 26379 SENTINEL SENTINELS "$MASTER_NAME" |
+    awk -v limit="$2" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
 }
 
 # hears_majority SILENT_PEERS
@@ -185,28 +209,25 @@ disk_report() {
     sed -nE 's/.* addr=127.0.0.1:.* name=disk:([a-z]+):([0-9]+).*/\1 \2/p'
 }
 
-# tell_sentinel SUBCOMMAND...: succeeds if this pod's Sentinel accepts them all.
-tell_sentinel() {
-  [ "$(printf 'SENTINEL %s\n' "$@" | redis "$LOCALHOST" -p 26379 | grep -cx OK)" = $# ]
-}
-
 own_down_after() {
   echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
 }
 
-# Gives Sentinel its usual timing, some of which only SENTINEL DEBUG offers. See timing.sh.
-tune_sentinel() {
-  tell_sentinel "SET $MASTER_NAME down-after-milliseconds $(own_down_after)" \
-    "SET $MASTER_NAME failover-timeout $FAILOVER_TIMEOUT_MS" \
-    "DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS" \
-    "DEBUG min-link-reconnect-period $RECONNECT_MS tilt-trigger $TILT_MS"
+# subscribe EVENT...: prints three lines for each subscription and event: "subscribe" or "message",
+# a name, and details.
+subscribe() {
+  "$CLI" $CLI_OPTIONS -p 26379 SUBSCRIBE "$@" 2> /dev/null
+}
+
+# notify EVENT [DETAILS]: sends elections.sh an event in that form.
+notify() {
+  printf 'message\n%s\n%s\n' "$1" "${2-}" 1<> "$EVENTS"
 }
 
 # Has Sentinel read each replica's priority and offset now.
 refresh_sentinel() {
-  tell_sentinel "DEBUG info-period $REFRESH_PERIOD_MS"
+  notify refresh
   sleep "$REFRESH_SECONDS"
-  tell_sentinel "DEBUG info-period $INFO_PERIOD_MS"
 }
 
 # Prints the path of the file that Sentinel's last run has left.

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LOGGED } from '../../support/logged';
-import { awaitSuccessor } from '../../support/servers/events';
 import { TEST_HOST } from '../../support/servers/network';
 import { until } from '../../support/servers/poll';
 import { type LocalRelease, PASSWORD } from '../../support/servers/release';
@@ -86,7 +85,7 @@ test('a disconnected replica never replaces a stopping master, despite a pinned 
   });
 });
 
-test('the Sentinels agree on the new master if the old one wakes up mid-failover', async () => {
+test('the Sentinels agree on one master if the old one wakes up mid-failover', async () => {
   await withRelease('valkey-9.1', {}, async (release) => {
     const old = await release.settled();
     // A replica that is gone for good, like that of a finished backup. It must not keep the
@@ -101,8 +100,12 @@ test('the Sentinels agree on the new master if the old one wakes up mid-failover
     redis.signal('STOP');
     await until('the election', 60, () => release.failovers > 0, undefined, 10);
     redis.signal('CONT');
-    await awaitSuccessor(release, old);
-    expect(await release.settled(40)).not.toBe(old);
+    // Which it is depends on whether it answers before Sentinel has chosen a replica.
+    const isOver = () =>
+      [LOGGED.canceledFailover, '+switch-master'].some((line) => release.logs(1000).includes(line));
+    await until('the end of the failover', 60, isOver);
+    const master = await release.settled(40);
+    expect(await release.masters()).toEqual([master]);
   });
 });
 

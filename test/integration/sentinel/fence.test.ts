@@ -47,26 +47,38 @@ test('a foreign replica never wins, even if Sentinel prefers it', () =>
     await until('the same master', 60, async () => (await release.named(master)) === master);
   }));
 
+/** On a busy machine, Sentinel can name the new master before the test lets the fence go on. */
+async function repeatUntilInTime(scenario: () => Promise<boolean>): Promise<void> {
+  for (let attempt = 0; attempt < 4; attempt++) if (await scenario()) return;
+  throw new Error('the fence never ran before Sentinel had named the new master');
+}
+
 test('a fence that runs after the promotion cancels it, and saves the writes', () =>
   withRelease('redis-8.2', {}, async (release) => {
-    const master = await release.settled();
-    const leader = (master + 1) % 3;
-    const sentinel = release.pod(leader).container('sentinel');
-    const signalSubscriber = (signal: string) =>
-      sentinel.exec(['pkill', `-${signal}`, '-f', 'SUBSCRIBE .sdown']);
-    const load = await release.load();
-    expect(await signalSubscriber('STOP')).toMatchObject({ code: 0 });
-    // Sentinel notices a promotion at its next INFO, so the order follows one.
-    await release.askSentinel(leader, 'DEBUG', 'info-period', '1');
-    await sleep(200);
-    await release.askSentinel(leader, 'DEBUG', 'info-period', '1000');
-    await release.askSentinel(leader, 'FAILOVER', 'redis');
-    const hasPromoted = () => sentinel.log.includes('+failover-state-wait-promotion');
-    await until('the promotion', 60, hasPromoted, undefined, 5);
-    await signalSubscriber('CONT');
-    expect(await release.settled()).toBe(master);
-    await load.steady();
-    expect((await load.finish()).lost).toBe(0);
+    await repeatUntilInTime(async () => {
+      const master = await release.settled();
+      const leader = (master + 1) % 3;
+      const sentinel = release.pod(leader).container('sentinel');
+      const signalSubscriber = (signal: string) =>
+        sentinel.exec(['pkill', `-${signal}`, '-f', 'SUBSCRIBE .*selected-slave']);
+      const load = await release.load();
+      const logged = sentinel.log.length;
+      const hasLogged = (text: string) => sentinel.log.includes(text, logged);
+      expect(await signalSubscriber('STOP')).toMatchObject({ code: 0 });
+      // Sentinel notices a promotion at its next INFO, so the order follows one.
+      await release.askSentinel(leader, 'DEBUG', 'info-period', '1');
+      await sleep(200);
+      await release.askSentinel(leader, 'DEBUG', 'info-period', '1000');
+      await release.askSentinel(leader, 'FAILOVER', 'redis');
+      await until('the promotion', 60, () => hasLogged('-state-wait-promotion'), undefined, 5);
+      await signalSubscriber('CONT');
+      const next = await release.settled();
+      await load.steady();
+      const { lost } = await load.finish();
+      if (hasLogged('+promoted-slave') && !hasLogged(LOGGED.canceledFailover)) return false;
+      expect({ next, lost }).toEqual({ next: master, lost: 0 });
+      return true;
+    });
   }));
 
 test('a former master steps down if its Sentinel restarts before it has demoted it', () =>

@@ -116,7 +116,7 @@ else {
 
   test('with a master, the commands of a client that closes at once are run', async () => {
     // Without latency, the proxy would be connected before it sees the close.
-    release.network.delay(PROXY, release.numbers, 10);
+    release.network.delay([PROXY], release.numbers, 10);
     const increment = encode('INCR', 'early');
     const requests = [increment, 'INCR early\n', encode('SET', 'large', 'x'.repeat(40_000))];
     for (let count = 0; count < 10; count++) {

@@ -205,6 +205,7 @@ test.each(isNightly ? ALL : SAMPLE)('%s, with a %s replica, on %s', (name, state
     await release.warmedUp(master);
     const fullSyncs = await Promise.all(release.numbers.map((n) => countFullSyncs(release, n)));
 
+    const count = release.startCounting();
     const endState = await STATES[state](scene);
     await release.ask(master, (redis) => redis.set('replicated', 'yes'));
     await until('the write', 60, () => release.ask(scene.healthy, (r) => r.get('replicated')));
@@ -216,6 +217,9 @@ test.each(isNightly ? ALL : SAMPLE)('%s, with a %s replica, on %s', (name, state
     expect(await release.ask(next, (redis) => redis.get('replicated'))).toBe('yes');
     const { lost } = await load.finish();
     if (trigger.isLossless) expect(lost).toBe(0);
+    const { switches, restarts } = count();
+    expect(switches).toBeLessThanOrEqual(1);
+    expect(restarts).toBeLessThanOrEqual(trigger.isOrder ? 0 : 1);
     // Only a replica that lacks writes is a reason to refuse an order.
     if (['healthy', 'preferred', 'foreign'].includes(state)) expect(next).not.toBe(master);
     // A silent replica misses the failover, and may copy the restarted former master at first.

@@ -2,6 +2,7 @@ import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireEngine } from '../../support/servers/engines';
+import { killHelper, SYN } from '../../support/servers/gray-failures';
 import { until } from '../../support/servers/poll';
 import {
   AWAY,
@@ -20,6 +21,24 @@ import { LocalRelease } from '../../support/servers/release';
 //   RANDOM_MINUTES=15 TEST_SEED=7 npm run test:nightly -- random
 // With RANDOM_ONLY=away, the only faults are cuts and hangs.
 
+const HELPERS = ['heartbeat', 'reconcile', 'watch', 'elections', 'fence', 'failover'].map(
+  (name) => `${name}.sh`,
+);
+
+const randomUpTo = (highest: number, random: () => number) => Math.floor(random() * (highest + 1));
+
+/** Applies an nftables rule between a member and the others, in one direction or in both. */
+function grayNetwork(rule: (random: () => number) => string): Fault<LocalRelease> {
+  return async ({ network, numbers }, ordinal, random) => {
+    const others = numbers.filter((number) => number !== ordinal);
+    const direction = random();
+    if (direction < 2 / 3) network.filter([ordinal], others, rule(random));
+    if (direction > 1 / 3) network.filter(others, [ordinal], rule(random));
+    await sleep(random() * 12_000);
+    network.heal();
+  };
+}
+
 const FAULTS: Record<string, Fault<LocalRelease>> = {
   ...COMMON_FAULTS,
   'loses its Sentinel': async (release, ordinal) =>
@@ -29,6 +48,21 @@ const FAULTS: Record<string, Fault<LocalRelease>> = {
     container.signal('STOP');
     await sleep(random() * 9000);
     container.signal('CONT');
+  },
+  'loses packets': grayNetwork(
+    (random) => `numgen random mod 100 < ${randomUpTo(30, random)} drop`,
+  ),
+  'gets no new connections': grayNetwork(() => `${SYN} drop`),
+  'has its connections reset': grayNetwork(() => 'meta l4proto tcp reject with tcp reset'),
+  'loses a helper': async (release, ordinal, random) => {
+    const helper = HELPERS[randomUpTo(HELPERS.length - 1, random)];
+    // It may be starting again just now.
+    await until('the kill', 60, () => killHelper(release, ordinal, helper).then(() => true));
+  },
+  'has a stalled volume': async (release, ordinal, random) => {
+    release.freeze(ordinal);
+    await sleep(random() * 9000);
+    release.thaw(ordinal);
   },
   'has a full volume': async (release, ordinal, random) => {
     const file = join(release.folder, `data-${ordinal}`, 'filler');

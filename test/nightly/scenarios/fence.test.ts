@@ -1,20 +1,14 @@
 // Sentinel replaces a master that still runs: on every engine, and under hard conditions.
 
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis as Client } from 'ioredis';
-import { Tls } from '../../../lib';
 import { LOGGED } from '../../support/logged';
-import { Authority } from '../../support/servers/certificates';
-import { createCpuCgroup, removeCgroup } from '../../support/servers/cgroup';
 import { awaitSuccessor } from '../../support/servers/events';
 import { expectDrill, expectHonestScript, orderFailover } from '../../support/servers/fence';
 import { until } from '../../support/servers/poll';
-import { type LocalRelease, PASSWORD } from '../../support/servers/release';
+import type { LocalRelease } from '../../support/servers/release';
 import { amendFile } from '../../support/servers/shortcut';
-import { withRelease } from '../../support/servers/with-release';
+import { withRelease, withStarvedTls } from '../../support/servers/with-release';
 
 test.each(['redis-7.0', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'])(
   'SENTINEL FAILOVER loses nothing on any Sentinel of %s',
@@ -24,29 +18,11 @@ test.each(['redis-7.0', 'redis-8.6', 'valkey-8.1', 'valkey-9.1'])(
     }),
 );
 
-test('SENTINEL FAILOVER loses nothing with TLS and 100m for Sentinel', async () => {
-  const name = 'redis.shop.svc';
-  const files = new Authority(mkdtempSync(join(tmpdir(), 'authority-'))).sign({ name, serial: 1 });
-  const cgroups: Record<string, string> = {};
-  const props = {
-    redis: { tls: Tls.fromSecret('redis-tls') },
-    secrets: { redis: { 'redis-password': PASSWORD }, 'redis-tls': { ...files } },
-    client: { password: PASSWORD, tls: { ca: files['ca.crt'], servername: name } },
-    cgroup: (pod: string, container: { name: string }) => {
-      if (container.name !== 'sentinel') return undefined;
-      cgroups[pod] ??= createCpuCgroup(100);
-      return cgroups[pod];
-    },
-  };
-  try {
-    await withRelease('valkey-9.1', props, async (release) => {
-      for (const sentinel of [0, 1, 2, 2, 1, 0]) await expectDrill(release, sentinel);
-      expect(release.logs(1000)).not.toContain('+tilt');
-    });
-  } finally {
-    for (const folder of Object.values(cgroups)) await removeCgroup(folder);
-  }
-});
+test('SENTINEL FAILOVER loses nothing with TLS and 100m for Sentinel', () =>
+  withStarvedTls('valkey-9.1', {}, async (release) => {
+    for (const sentinel of [0, 1, 2, 2, 1, 0]) await expectDrill(release, sentinel);
+    expect(release.logs(1000)).not.toContain('+tilt');
+  }));
 
 /** Its helpers then read the amended scripts. */
 async function restartSentinel(release: LocalRelease, ordinal: number): Promise<void> {

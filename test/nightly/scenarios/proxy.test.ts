@@ -113,7 +113,7 @@ else
     if (redis.proxy?.tls === ProxyTls.ORIGINATE)
       test('the commands of a client that closes during the handshake are run', () =>
         withRelease(TLS_ENGINE, props, async (release) => {
-          release.network.delay(PROXY, release.numbers, 10);
+          release.network.delay([PROXY], release.numbers, 10);
           release.runProxy();
           await awaitServers(release, 'master', 1);
           const master = await release.settled();
@@ -130,7 +130,7 @@ else
 
     test('100 ms of latency fail no connection, and one waits for the master', () =>
       withRelease(TLS_ENGINE, props, async (release) => {
-        release.network.delay(PROXY, release.numbers, 100);
+        release.network.delay([PROXY], release.numbers, 100);
         release.runProxy();
         await awaitServers(release, 'master', 1);
         await awaitServers(release, 'replicas', 2);

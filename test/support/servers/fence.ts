@@ -2,9 +2,12 @@
 
 import assert from 'node:assert/strict';
 import type { LoadReport } from '../load';
+import { LOGGED } from '../logged';
 import { awaitSuccessor } from './events';
 import { until } from './poll';
 import type { LocalRelease } from './release';
+
+const MAX_ORDERS = 3;
 
 /** Writes its key, and then computes for as many milliseconds as its argument says. */
 export const SLOW_SCRIPT = `redis.call('SET', KEYS[1], 1)
@@ -13,12 +16,24 @@ local deadline = now() + ARGV[1]
 while now() < deadline do end
 return 'done'`;
 
-/** Sends SENTINEL FAILOVER to a member's Sentinel, and waits for the next master. */
+/**
+ * Sends SENTINEL FAILOVER to a member's Sentinel, and waits for the next master. On a busy machine,
+ * a replica can answer too late. The fence then rightly cancels, and the order is repeated.
+ */
 export async function orderFailover(release: LocalRelease, sentinel: number): Promise<number> {
   const master = await release.named(sentinel);
-  await until('an accepted order', 60, () =>
-    release.askSentinel(sentinel, 'FAILOVER', release.masterName),
-  );
+  const container = release.pod(sentinel).container('sentinel');
+  const countCanceled = () => container.log.split(LOGGED.canceledFailover).length;
+  for (let attempt = 0; attempt < MAX_ORDERS; attempt++) {
+    const canceled = countCanceled();
+    await until('an accepted order', 60, () =>
+      release.askSentinel(sentinel, 'FAILOVER', release.masterName),
+    );
+    const isOver = async () =>
+      countCanceled() > canceled || (await release.named(sentinel)) !== master;
+    await until('the end of the order', 90, isOver);
+    if (countCanceled() === canceled || (await release.settled(90)) !== master) break;
+  }
   await awaitSuccessor(release, master);
   return release.settled(90);
 }

@@ -49,6 +49,7 @@ export class Network {
   private readonly subnet = claimSubnet(this.router);
   /** The router's rules that `heal` removes. */
   private faultRules: string[] = [];
+  private hasFilters = false;
   /** The newest pod of each host. */
   private readonly pods = new Map<number, Namespace>();
   private readonly hostsWithoutHairpin = new Set<number>();
@@ -142,8 +143,20 @@ export class Network {
     this.addRules([`from ${address} ipproto tcp sport ${port} blackhole`]);
   }
 
-  /** Until `heal`, each packet from the host to the others is this late. Works once per network. */
-  delay(host: number, others: readonly number[], milliseconds: number): void {
+  /**
+   * Until `heal`, applies the end of an nftables rule to the packets from these hosts to those, such
+   * as `tcp dport 6379 drop`.
+   */
+  filter(from: readonly number[], to: readonly number[], rule: string): void {
+    const list = (hosts: readonly number[]) => `{ ${hosts.map((host) => this.address(host))} }`;
+    const chain = `type filter hook forward priority 0
+      ip saddr ${list(from)} ip daddr ${list(to)} ${rule}`;
+    this.router.run(['nft', '-f', '-'], `table ip faults {\nchain forward {\n${chain}\n}\n}\n`);
+    this.hasFilters = true;
+  }
+
+  /** Until `heal`, each packet from these hosts to those is this late. Works once per network. */
+  delay(from: readonly number[], to: readonly number[], milliseconds: number): void {
     this.router.ip(
       'tuntap add delay mode tun',
       `address add ${this.family.gateway}/32 dev delay`,
@@ -155,13 +168,17 @@ export class Network {
     this.router.start(['python3', join(__dirname, 'delay.py'), 'delay', String(milliseconds)]);
     const awaitCarrier = 'until ip link show delay | grep -q LOWER_UP; do sleep 0.05; done';
     this.router.run(['timeout', '60', 'sh', '-c', awaitCarrier]);
-    const rule = (other: number) => `iif ${routerDevice(host)} to ${this.address(other)} table 10`;
-    this.addRules(others.map(rule));
+    for (const host of from)
+      this.addRules(
+        to.map((other) => `iif ${routerDevice(host)} to ${this.address(other)} table 10`),
+      );
   }
 
   heal(): void {
     this.router.ip(...this.faultRules.map((rule) => `rule del ${rule}`));
     this.faultRules = [];
+    if (this.hasFilters) this.router.run(['nft', 'flush', 'ruleset']);
+    this.hasFilters = false;
   }
 
   /** Limits the traffic to a pod, until `unthrottle` or the end of that pod. */

@@ -35,7 +35,15 @@ export const COMMON_FAULTS: Record<string, Fault> = {
 };
 
 /** The faults after which a member goes on with what it had in memory. */
-export const AWAY = ['hangs', 'is cut off', 'is cut off until the failover'];
+export const AWAY = [
+  'hangs',
+  'is cut off',
+  'is cut off until the failover',
+  'loses packets',
+  'gets no new connections',
+  'has its connections reset',
+  'has a stalled volume',
+];
 
 /** The members reach only each other for a while. */
 export async function cutOff(

@@ -48,6 +48,24 @@ export class LocalRelease extends LocalWorkloads<RedisProps> {
     return this.countSinceStart('+try-failover');
   }
 
+  /** Returns a function that tells what has happened since this call, in the pods that run now. */
+  startCounting(): () => { switches: number; restarts: number } {
+    const pods = this.running.map((ordinal) => this.pod(ordinal));
+    const switchesIn = (pod: Pod) => pod.container('sentinel').log.split(' +switch-master ').length;
+    // A pod that was deleted has not restarted.
+    const restartsIn = (pod: Pod) =>
+      this.pods.includes(pod) ? pod.containers.reduce((sum, each) => sum + each.restarts, 0) : NaN;
+    const since = (count: (pod: Pod) => number) => {
+      const before = pods.map(count);
+      return () => pods.map((pod, index) => count(pod) - before[index]);
+    };
+    const [switches, restarts] = [since(switchesIn), since(restartsIn)];
+    return () => ({
+      switches: Math.max(...switches()),
+      restarts: restarts().reduce((sum, count) => sum + (count || 0), 0),
+    });
+  }
+
   private countSinceStart(event: string): number {
     const count = (logs = '') => logs.split(` ${event} `).length - 1;
     return count(this.logsOf('sentinel').join('')) - count(this.logsOfStart);

@@ -1,7 +1,8 @@
 import { parseBytes } from '../../../lib/core';
-import { MemoryCgroup, removeCgroup } from './cgroup';
+import { createCpuCgroup, MemoryCgroup, removeCgroup } from './cgroup';
 import { requireEngine } from './engines';
 import { LocalRelease, type LocalReleaseProps } from './release';
+import { tlsSetup } from './tls';
 
 type Props = Omit<LocalReleaseProps, 'engine'>;
 type TestBody = (release: LocalRelease) => Promise<void>;
@@ -26,6 +27,23 @@ export async function withMemoryLimits(engineName: string, props: Props, body: T
     expect(Object.keys(cgroups).filter((container) => cgroups[container].kills > 0)).toEqual([]);
   } finally {
     for (const { folder } of Object.values(cgroups)) await removeCgroup(folder);
+  }
+}
+
+/** The same with TLS, and a CPU limit of 100m for each Sentinel's container. */
+export async function withStarvedTls(engineName: string, props: Props, body: TestBody) {
+  const cgroups: Record<string, string> = {};
+  const cgroup: Props['cgroup'] = (pod, { name }) => {
+    if (name !== 'sentinel') return undefined;
+    cgroups[pod] ??= createCpuCgroup(100);
+    return cgroups[pod];
+  };
+  const tls = tlsSetup();
+  const redis = { ...props.redis, ...tls.redis };
+  try {
+    await withRelease(engineName, { ...props, ...tls, redis, cgroup }, body);
+  } finally {
+    for (const folder of Object.values(cgroups)) await removeCgroup(folder);
   }
 }
 

@@ -15,6 +15,15 @@ export const REFUSED = 'Could not connect to Redis: Connection refused';
 /** Adds signals to the trace. Sentinel is process 7. */
 export const TRACED_KILL = 'set -- 7; kill() { record kill "$@"; }';
 
+/** Adds what a script tells elections.sh to the trace. */
+export const TRACED_NOTIFY = 'notify() { record notify "$@"; }';
+
+/** The reply to SUBSCRIBE, if Sentinel publishes these events. Each is a name and details. */
+export function events(...all: string[]): Scene {
+  const messages = all.map((event) => `message\n${event.replace(' ', '\n')}`);
+  return { replies: { 'self:26379 SUBSCRIBE': entries(...messages) } };
+}
+
 /** The replies to the transaction that promotes a replica. */
 export const PROMOTION = { '* CLIENT KILL': 'QUEUED', '* EXEC': 'OK\n0' };
 

@@ -1,7 +1,7 @@
 import { render } from '../../support';
 import { HELD_BACK, master, replica, type Scene, stage, unlinked, when } from '../../support/stage';
 import {
-  entries,
+  events,
   FUSE_BLOWN,
   HELLO,
   HOLD_BACK,
@@ -12,6 +12,7 @@ import {
   REFUSED,
   seen,
   TRACED_KILL,
+  withStubs,
 } from '../../support/stage/sentinel';
 
 // What fence.sh does in a failover that Sentinel leads. Mostly, the master is "peer" and Sentinel
@@ -21,9 +22,9 @@ const { files } = render({ masterName: 'redis' });
 
 const SUSPEND = 'kill -STOP 7';
 const RESUME = 'kill -CONT 7';
-const CANCEL = 'kill 7';
+const CANCEL = 'kill -KILL 7';
 const PAUSE = 'peer CLIENT PAUSE';
-const CLAIM = 'peer PUBLISH failover';
+const CLAIM = 'peer PUBLISH __scripts__ failover';
 const GUARD_OFF = 'peer CONFIG SET *min-replicas-to-write 0';
 const ANNOUNCE = `*:26379 ${HELLO} *,8,redis,third,6379,8$`;
 const GONE = `${monitoring('peer')}; touch /run/redis/gone`;
@@ -32,14 +33,7 @@ const DOWN = '+sdown master redis peer 6379';
 const UP = '-sdown master redis peer 6379';
 const START = ['+new-epoch 8', '+try-failover master redis peer 6379'];
 const VOTE = '+vote-for-leader abc 8';
-const LOST = '-failover-abort-not-elected master redis peer 6379';
 const chooses = (host: string, port = 6379) => `+selected-slave slave name ${host} ${port}`;
-
-/** Sentinel publishes these events, each a name and details. */
-function events(...all: string[]): Scene {
-  const messages = all.map((event) => `message\n${event.replace(' ', '\n')}`);
-  return when('self:26379 SUBSCRIBE', entries(...messages));
-}
 
 function changed(base: Scene, changes: Scene): Scene {
   return {
@@ -117,7 +111,8 @@ for (const [state, scene] of Object.entries(NO_RISK))
 
 for (const [risk, scene] of Object.entries(AT_RISK))
   stage(files, 'fence.sh', ORDER)
-    .does(`cancels if ${risk}`, [SUSPEND, CANCEL, RESUME], scene)
+    .does(`cancels if ${risk}`, [SUSPEND, CANCEL], scene)
+    .never(`lets Sentinel save its choice if ${risk}`, [CANCEL, RESUME], scene)
     .never(`promotes if ${risk}`, [`* ${PROMOTE}`], scene);
 
 stage(files, 'fence.sh', ORDER)
@@ -198,6 +193,11 @@ const ELECTION = changed(ORDER, {
 const asOwn = (event: string) => event.replace('peer', 'self');
 
 const ANSWERS_AGAIN = { replies: { [PAUSE]: 'OK', 'third INFO': lagging } };
+const BACK = changed(events(DOWN, ...START, UP, chooses('third')), when('peer PING', 'PONG'));
+
+// The clock stands still, and the promotion outlasts the timer.
+const HANGING_PROMOTION = `uptime_ms() { echo 0; }
+  send() { case $* in *'NO ONE'*) command sleep 2; record the promotion ends ;; esac; }`;
 
 stage(files, 'fence.sh', ELECTION)
   .unless('replaces a silent master in an election', [`third ${PROMOTE}`, ANNOUNCE], {
@@ -225,6 +225,27 @@ stage(files, 'fence.sh', ELECTION)
       'peer ROLE': { first: 'BUSY', after: 'sleep', later: REFUSED },
     },
   })
+  .does('keeps a master that answers again', [CANCEL], BACK)
+  .never('pauses a master that answers again', [PAUSE], BACK)
+  .does(
+    'cancels if only its own connection to the master fails',
+    [CANCEL],
+    changed(BACK, when('peer PING', null)),
+  )
+  .does(
+    'goes on if the master has exited, although its pod is back',
+    [`third ${PROMOTE}`],
+    changed(BACK, { replies: { 'peer PING': REFUSED, [PAUSE]: REFUSED, 'peer ROLE': REFUSED } }),
+  )
+  .does("goes on if the pod is gone, although Sentinel's wait is restored", [`third ${PROMOTE}`], {
+    ...BACK,
+    before: GONE,
+  })
+  .does(
+    'resumes Sentinel by its deadline, although the promotion hangs',
+    ['sleep 2.500', RESUME, 'the promotion ends'],
+    withStubs(ORDER, HANGING_PROMOTION),
+  )
   .does(
     'takes a failover for an order once the master is up again',
     [CANCEL],
@@ -282,22 +303,3 @@ stage(files, 'fence.sh', {
     'all replicas are held back': when('* SENTINEL REPLICAS', listed({ priority: 0 })),
     'all replicas are down': when('* SENTINEL REPLICAS', listed({ flags: 's_down,slave' })),
   });
-
-const HURRY = 'self:26379 SENTINEL SET redis failover-timeout 250$';
-const USUAL_TIMEOUT = 'self:26379 SENTINEL SET redis failover-timeout 5000$';
-const USUAL_WAIT = 'self:26379 SENTINEL SET redis down-after-milliseconds 4000$';
-const FOUR_RETRIES = [HURRY, HURRY, HURRY, HURRY];
-
-stage(files, 'fence.sh', changed(ORDER, events(DOWN, LOST, LOST, LOST, LOST)))
-  .unless('has a failed election repeated at once', [HURRY, HURRY, HURRY], {
-    'it was an order': events(LOST, LOST, LOST),
-  })
-  .never('hurries more than three elections', FOUR_RETRIES)
-  .does("hurries elections for as long as the master's pod is gone", FOUR_RETRIES, { before: GONE })
-  .does('restores the timeout at the next vote', [HURRY, USUAL_TIMEOUT], events(DOWN, LOST, VOTE))
-  .does(
-    'restores the timeout if the master is back',
-    [HURRY, USUAL_TIMEOUT],
-    events(DOWN, LOST, UP),
-  )
-  .does('restores the wait at a quick vote', [USUAL_WAIT], { ...events(VOTE), before: GONE });

@@ -24,6 +24,7 @@ import {
   SENTINEL_CONF,
   seen,
   TRACED_KILL,
+  TRACED_NOTIFY,
   withStubs,
 } from '../../support/stage/sentinel';
 
@@ -33,7 +34,7 @@ import {
 const { files } = render({ masterName: 'redis' });
 
 const PAUSE = 'self CLIENT PAUSE';
-const CLAIM = 'self PUBLISH failover';
+const CLAIM = 'self PUBLISH __scripts__ failover';
 const REJECT_WRITES = 'self CONFIG SET min-replicas-to-write 99';
 const TOOK_SHORTCUT = `*${LOGGED.tookShortcut}`;
 const NOTICE = 'sleep 1.2';
@@ -400,12 +401,11 @@ const ORDERS = {
 } satisfies Scene;
 
 stage(files, 'failover.sh', ORDERS)
-  .does('has Sentinel read the final offsets first', [
-    '*info-period 50$',
-    'sleep',
-    '*info-period 1000$',
-    ORDER,
-  ])
+  .does(
+    'has Sentinel read the final offsets first',
+    ['notify refresh', 'sleep', ORDER],
+    withStubs(ORDERS, TRACED_NOTIFY),
+  )
   .does('gives up on a replica that stalls', [ORDER], when('third INFO', replica()))
   .unless('orders a failover', [ORDER], {
     ...TOO_LATE,

@@ -38,10 +38,10 @@ confirm_writes() {
   ! is_only_copy "$members" || return
   touch "$HAD_MEMBERS"
   # WAIT waits for the last write of its own connection, which is the PUBLISH.
-  printf '%s\n' MULTI 'PUBLISH stopping now' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
+  printf '%s\n' MULTI 'PUBLISH __scripts__ stop' "CLIENT PAUSE $PAUSE_MS WRITE" EXEC \
     "WAIT $members $CONFIRM_MS" | redis "$LOCALHOST" | tail -n 1 | grep -qx "$members" && return
   log "rejecting writes until $members replicas have them all"
-  printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'CLIENT UNPAUSE' 'PUBLISH stopping now' \
+  printf '%s\n' 'CONFIG SET min-replicas-to-write 99' 'CLIENT UNPAUSE' 'PUBLISH __scripts__ stop' \
     "WAIT $members 0" | timeout "$STOP_SECONDS" "$CLI" $CLI_OPTIONS > /dev/null
 }
 
