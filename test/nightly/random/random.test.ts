@@ -2,7 +2,7 @@ import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireEngine } from '../../support/servers/engines';
-import { killHelper, SYN } from '../../support/servers/gray-failures';
+import { killHelper, RESET, SYN } from '../../support/servers/gray-failures';
 import { until } from '../../support/servers/poll';
 import {
   AWAY,
@@ -28,12 +28,14 @@ const HELPERS = ['heartbeat', 'reconcile', 'watch', 'elections', 'fence', 'failo
 const randomUpTo = (highest: number, random: () => number) => Math.floor(random() * (highest + 1));
 
 /** Applies an nftables rule between a member and the others, in one direction or in both. */
-function grayNetwork(rule: (random: () => number) => string): Fault<LocalRelease> {
+function grayNetwork(
+  rule: (random: () => number) => readonly [string, string?],
+): Fault<LocalRelease> {
   return async ({ network, numbers }, ordinal, random) => {
     const others = numbers.filter((number) => number !== ordinal);
     const direction = random();
-    if (direction < 2 / 3) network.filter([ordinal], others, rule(random));
-    if (direction > 1 / 3) network.filter(others, [ordinal], rule(random));
+    if (direction < 2 / 3) network.filter([ordinal], others, ...rule(random));
+    if (direction > 1 / 3) network.filter(others, [ordinal], ...rule(random));
     await sleep(random() * 12_000);
     network.heal();
   };
@@ -49,11 +51,9 @@ const FAULTS: Record<string, Fault<LocalRelease>> = {
     await sleep(random() * 9000);
     container.signal('CONT');
   },
-  'loses packets': grayNetwork(
-    (random) => `numgen random mod 100 < ${randomUpTo(30, random)} drop`,
-  ),
-  'gets no new connections': grayNetwork(() => `${SYN} drop`),
-  'has its connections reset': grayNetwork(() => 'meta l4proto tcp reject with tcp reset'),
+  'loses packets': grayNetwork((random) => [`numgen random mod 100 < ${randomUpTo(30, random)}`]),
+  'gets no new connections': grayNetwork(() => [SYN]),
+  'has its connections reset': grayNetwork(() => RESET),
   'loses a helper': async (release, ordinal, random) => {
     const helper = HELPERS[randomUpTo(HELPERS.length - 1, random)];
     // It may be starting again just now.

@@ -44,6 +44,7 @@ export const GRAY_PROPS = {
 
 const KEPT = { switches: 0, restarts: 0 };
 const CUT_OFF = { switches: 1, restarts: 0, lostSeconds: 1.5 };
+export const RESET = ['meta l4proto tcp', 'reject with tcp reset'] as const;
 export const SYN = 'tcp flags & (syn|ack) == syn';
 
 /** As ioredis by default: no timeout, and a command is sent again if its connection ends. */
@@ -60,9 +61,9 @@ async function stall({ release, master }: Scene, milliseconds: number, names: st
   for (const container of containers) container.signal('CONT');
 }
 
-function filterBothWays({ release, master, replicas }: Scene, rule: string): void {
-  release.network.filter([master], replicas, rule);
-  release.network.filter(replicas, [master], rule);
+function filterBothWays({ release, master, replicas }: Scene, ...rule: [string, string?]): void {
+  release.network.filter([master], replicas, ...rule);
+  release.network.filter(replicas, [master], ...rule);
 }
 
 /** Longer than this release's `downAfter`. */
@@ -92,7 +93,7 @@ const packetLoss = (percent: number): GrayFailure => ({
   // Replicas that lose packets are seconds behind.
   lostSeconds: 5,
   async run(scene) {
-    filterBothWays(scene, `numgen random mod 100 < ${percent} drop`);
+    filterBothWays(scene, `numgen random mod 100 < ${percent}`);
     await sleep(25_000);
   },
 });
@@ -103,7 +104,7 @@ const lostSyn = (nth: number): GrayFailure => ({
   restarts: 1,
   lostSeconds: 0,
   async run({ release, master, replicas }) {
-    release.network.filter([master], replicas, `${SYN} numgen inc mod 1000 == ${nth} drop`);
+    release.network.filter([master], replicas, `${SYN} numgen inc mod 1000 == ${nth}`);
     await release.killRedis(master);
     await awaitSuccessor(release, master);
   },
@@ -203,7 +204,7 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
   'only new connections fail, and the master stalls twice': {
     ...KEPT,
     async run(scene) {
-      filterBothWays(scene, `${SYN} drop`);
+      filterBothWays(scene, SYN);
       await stall(scene, 700, ['redis', 'sentinel']);
       await sleep(1000);
       await stall(scene, 1000, ['redis']);
@@ -241,13 +242,13 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
   },
 
   'connections to the master fail': cutOneWay(({ release, master, replicas }) =>
-    release.network.filter(replicas, [master], 'tcp dport { 6379, 26379 } drop'),
+    release.network.filter(replicas, [master], 'tcp dport { 6379, 26379 }'),
   ),
   "the master's packets are lost": cutOneWay(({ release, master, replicas }) =>
-    release.network.filter([master], replicas, 'drop'),
+    release.network.filter([master], replicas),
   ),
   'packets to the master are lost': cutOneWay(({ release, master, replicas }) =>
-    release.network.filter(replicas, [master], 'drop'),
+    release.network.filter(replicas, [master]),
   ),
 
   // Two connections each to compare the replicas, reserve an epoch and announce; one to promote,
@@ -272,7 +273,7 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
       const countSyncs = async () =>
         field(await release.ask(master, (redis) => redis.info()), 'sync_partial_ok');
       const before = await countSyncs();
-      filterBothWays(scene, 'meta l4proto tcp reject with tcp reset');
+      filterBothWays(scene, ...RESET);
       await sleep(500);
       release.network.heal();
       const hasReconnected = async () =>
@@ -331,6 +332,7 @@ export async function expectSurvival(release: LocalRelease, failure: GrayFailure
   let report: LoadReport;
   try {
     await failure.run({ release, master, replicas: replicasOf(release, master) });
+    assert(!release.network.hasIdleFilters, 'the fault has missed every packet');
     release.network.heal();
     await load.steady({ deadlineMilliseconds: 90_000 });
     const next = await release.settled(90);

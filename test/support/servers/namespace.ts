@@ -21,8 +21,9 @@ export class Namespace {
     }
   }
 
-  run(command: string[], input?: string): void {
-    execFileSync('nsenter', ['--target', this.pid, '--net', ...command], { input, stdio: 'pipe' });
+  run(command: string[], input?: string): string {
+    const words = ['--target', this.pid, '--net', ...command];
+    return execFileSync('nsenter', words, { input, stdio: 'pipe', encoding: 'utf8' });
   }
 
   /** Starts a program that ends with this namespace. */

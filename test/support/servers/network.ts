@@ -144,15 +144,20 @@ export class Network {
   }
 
   /**
-   * Until `heal`, applies the end of an nftables rule to the packets from these hosts to those, such
-   * as `tcp dport 6379 drop`.
+   * Until `heal`, drops the packets from these hosts to those that match an nftables expression,
+   * such as `tcp dport 6379`.
    */
-  filter(from: readonly number[], to: readonly number[], rule: string): void {
+  filter(from: readonly number[], to: readonly number[], match = '', verdict = 'drop'): void {
     const list = (hosts: readonly number[]) => `{ ${hosts.map((host) => this.address(host))} }`;
     const chain = `type filter hook forward priority 0
-      ip saddr ${list(from)} ip daddr ${list(to)} ${rule}`;
+      ip saddr ${list(from)} ip daddr ${list(to)} ${match} counter ${verdict}`;
     this.router.run(['nft', '-f', '-'], `table ip faults {\nchain forward {\n${chain}\n}\n}\n`);
     this.hasFilters = true;
+  }
+
+  /** Whether there are filters, and none has met a packet. */
+  get hasIdleFilters(): boolean {
+    return this.hasFilters && !/packets [1-9]/.test(this.router.run(['nft', 'list', 'ruleset']));
   }
 
   /** Until `heal`, each packet from these hosts to those is this late. Works once per network. */
