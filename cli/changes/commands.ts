@@ -53,6 +53,10 @@ function formatAction(action: Action, place: Place): string[] {
         kubectl('annotate', 'statefulset', group, '--overwrite', `${MOVE_ANNOTATION}=true`);
       return [...place.formatApply(action), ...(action.movingGroups ?? []).map(mark)];
     }
+    case 'create':
+      return [
+        call('create_missing', objectReference(action.object), JSON.stringify(action.object)),
+      ];
     case 'apply-own':
       return place.formatApply(action);
     case 'old-pods': {

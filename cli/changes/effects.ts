@@ -17,6 +17,7 @@ import { findConfigFiles } from '../release';
 import { describeFileChanges } from './config-files';
 import { type Detail, type Difference, describeDifference, differences } from './differences';
 import { immutableChanges, pickFields, withImmutableFields } from './immutable';
+import { HOLD_ANNOTATION, MOVE_ANNOTATION } from './volume-moves';
 
 /** What an apply changes in an existing object. */
 export interface Effect {
@@ -30,9 +31,18 @@ export interface Effect {
  * The fields that usually change only together with others, and then add nothing to the output.
  * For example, the version label changes with the image.
  */
-const DERIVED_FIELDS = ['labels.app.kubernetes.io/version', DESCRIPTOR_ANNOTATION];
+const DERIVED_FIELDS = [
+  'labels.app.kubernetes.io/version',
+  DESCRIPTOR_ANNOTATION,
+  MOVE_ANNOTATION,
+  HOLD_ANNOTATION,
+];
 
-const isDerived = ({ field }: Detail) => DERIVED_FIELDS.some((name) => field.endsWith(name));
+function isDerived({ field }: Detail, { metadata }: KubeObject): boolean {
+  const isHeld = metadata.annotations?.[HOLD_ANNOTATION] !== undefined;
+  if (isHeld && field.startsWith('updateStrategy.')) return true;
+  return DERIVED_FIELDS.some((name) => field.endsWith(name));
+}
 
 /** One effect for each object that changes. */
 export function listEffects(
@@ -54,8 +64,8 @@ export function listEffects(
     const files = isHashedConfigMap(after) ? [] : describeConfigMap(pair);
     const all = [...fields, ...files];
     if (all.length === 0) return [];
-    const details = all.every(isDerived) ? all : all.filter((detail) => !isDerived(detail));
-    return { object: after, title: objectTitle(after), details };
+    const own = all.filter((detail) => !isDerived(detail, before));
+    return { object: after, title: objectTitle(after), details: own.length > 0 ? own : all };
   });
 }
 

@@ -14,9 +14,10 @@ import {
   type Kubectl,
   KubectlError,
   type KubeObject,
+  type Pod,
   type StatefulSet,
 } from '../kube';
-import { claimName, RenderedRelease, requestedBytes, requestedSize } from '../release';
+import { claimName, Member, RenderedRelease, requestedBytes, requestedSize } from '../release';
 import type { GroupState } from '../topology';
 import { immutableChanges } from './immutable';
 import { resizeArguments } from './steps';
@@ -60,6 +61,7 @@ export async function readGroupState(
     hasOldEngine:
       set !== undefined && !new RenderedRelease(set, []).engine._canRead(release.engine),
     hasOldSnapshots: hasOldSnapshots(release, installed),
+    loweredPods: replacesPods ? [] : await readLoweredPods(kubectl, release, pods),
     ...(moving.length > 0
       ? { toExpand: [], toReplace: moving }
       : await readGrowth(kubectl, release, claims)),
@@ -75,6 +77,30 @@ function hasOldSnapshots(release: RenderedRelease, installed: readonly KubeObjec
   return filterKind(installed, 'ConfigMap')
     .filter((configMap) => hasReleaseLabel(configMap) && release.owns(configMap))
     .some(({ data = {} }) => 'redis.conf' in data && new Conf(data['redis.conf']).hasSnapshots);
+}
+
+/** Only a Sentinel release sets `min-replicas-to-write`, and none scales down to fewer than this. */
+const FEWEST_MEMBERS = 3;
+
+/**
+ * A scale-down begins by lowering `min-replicas-to-write` in the running servers. If the user then
+ * goes back to the old file, no pod restarts, and an isolated master would accept writes.
+ */
+async function readLoweredPods(
+  kubectl: Kubectl,
+  { members, minReplicas }: RenderedRelease,
+  pods: readonly Pod[],
+): Promise<string[]> {
+  if (members <= FEWEST_MEMBERS || minReplicas === 0) return [];
+  const names = pods.filter(isReady).map(({ metadata }) => metadata.name);
+  return filterAsync(names, async (pod) => {
+    const reply = await new Member(kubectl, pod, { seconds: 10 })
+      .send('CONFIG', 'GET', 'min-replicas-to-write')
+      .catch(ignoreFailure());
+    // The reply is the setting's name, followed by its value: `min-replicas-to-write\n1`.
+    const value = reply?.match(/\d+$/)?.[0];
+    return value !== undefined && Number(value) < minReplicas;
+  });
 }
 
 /** A PVC that is too small is expanded if possible, and otherwise replaced. */

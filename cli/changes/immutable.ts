@@ -79,7 +79,10 @@ export function withDataVolume(object: KubeObject, source: KubeObject): KubeObje
   const { volumes: theirs = [] } = source.spec.template.spec;
   const isData = ({ name }: { name: string }) => name === DATA_VOLUME;
   if (own.some(isData) === theirs.some(isData)) return object;
-  const volumes = [...own.filter((volume) => !isData(volume)), ...theirs.filter(isData)];
+  // At another position, it would look like a new pod template.
+  const volumes = own
+    .filter((volume) => !isData(volume))
+    .toSpliced(theirs.findIndex(isData), 0, ...theirs.filter(isData));
   const spec = { ...object.spec, template: { ...template, spec: { ...template.spec, volumes } } };
   return { ...object, spec };
 }

@@ -1,6 +1,7 @@
 // Plans a change to a release: what it does, whether it is possible, and which steps it needs.
 
 export * from './availability';
+export * from './capacity';
 export { type Client, findReconnected, findUnfinished } from './client-steps';
 export * from './commands';
 export * from './crds';
@@ -14,8 +15,9 @@ export * from './running';
 export * from './schedule';
 export * from './steps';
 export { endsMigration, type Subject } from './subject';
+export * from './surroundings';
 export * from './table';
 export * from './takeover';
 export * from './verdict';
-export { isDefaultClass, MOVE_ANNOTATION } from './volume-moves';
+export { HOLD_ANNOTATION, MOVE_ANNOTATION } from './volume-moves';
 export * from './workloads';

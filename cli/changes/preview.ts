@@ -5,11 +5,15 @@ import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
 import type { Detail } from './differences';
 import { type Changes, type MatchedRow, type Plan, rowVerdict } from './plan';
+import type { Step } from './steps';
 import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
 
 export const item = (prefix: string, text: string) => withPrefix(prefix, text, 80);
 
-export const numberedStep = (text: string, index: number) => item(`  ${index + 1}. `, text);
+export const describeStep = ({ text, isManual }: Step) => (isManual ? `Up to you: ${text}` : text);
+
+export const numberedStep = (step: Step, index: number) =>
+  item(`  ${index + 1}. `, describeStep(step));
 
 /** Joins the paragraphs that are not empty. */
 export const paragraphs = (...texts: string[]) => texts.filter(Boolean).join('\n\n');

@@ -29,13 +29,14 @@ import { mapFewAtATime } from '../lists';
 import {
   findConfigFiles,
   hasEmptyDir,
+  listReleases,
   Member,
   type RenderedRelease,
   releaseSelector,
   requestedSize,
   type SecretKey,
 } from '../release';
-import type { Change, GroupState, LiveState } from '../topology';
+import { type Change, type GroupState, type LiveState, selectTopology } from '../topology';
 import { printable } from '../untrusted-text';
 import type { Effect } from './effects';
 import { type GroupOnCluster, readGroupState } from './group-state';
@@ -68,6 +69,15 @@ export async function compareWithRunning(
     const takesOver = largest.takenOver.some((object) => release.owns(object));
     return planForAllRevisions(kubectl, changes, { ...live.get(release.title), takesOver });
   });
+  const installs = listReleases(after).filter(({ title }) =>
+    plans.every(({ change }) => change.after.title !== title),
+  );
+  for (const release of installs) {
+    const topology = selectTopology(release.descriptor);
+    const change = { before: release, after: release, topology, live: { isInstall: true } };
+    const secrets = await readExistingKeys(kubectl.in(release.namespace), change);
+    live.set(release.title, { ...live.get(release.title), secrets });
+  }
   const repairs = groups.flatMap((group) => repairEffects(group, before, after));
   return { ...largest, effects: [...repairs, ...largest.effects], plans, live };
 }
@@ -163,7 +173,7 @@ function repairEffects(
 /** Reads the facts that no manifest shows, as far as the user's permissions allow. */
 async function readLiveState(kubectl: Kubectl, change: Change): Promise<LiveState> {
   const usedMemory = await readUsedMemory(kubectl, change);
-  const secrets = await filterAsync(missingSecrets(change), (key) => keyExists(kubectl, key));
+  const secrets = await readExistingKeys(kubectl, change);
   const topologyState = await change.topology.readLiveState?.(kubectl, change);
   return { usedMemory, secrets, ...topologyState };
 }
@@ -183,6 +193,10 @@ async function readUsedMemory(kubectl: Kubectl, change: Change): Promise<number 
     .map((info) => info.usedMemory);
   return sizes.length > 0 ? Math.max(...sizes) : undefined;
 }
+
+/** Those of the keys that the manifests alone suggest are missing. */
+const readExistingKeys = (kubectl: Kubectl, change: Change): Promise<SecretKey[]> =>
+  filterAsync(missingSecrets(change), (key) => keyExists(kubectl, key));
 
 async function keyExists(kubectl: Kubectl, { secret, key }: SecretKey): Promise<boolean> {
   const storedKeys = await kubectl.secretKeys(secret).catch(ignoreFailure());

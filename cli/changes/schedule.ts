@@ -18,7 +18,7 @@ import { BROKEN_URL_PAGE, type RenderedRelease } from '../release';
 import { type Action, type Change, replacesPods, selectTopology } from '../topology';
 import { type Client, orderClients } from './client-steps';
 import { type Plan, splitByGroup } from './plan';
-import { deleteActions, type Phase, type Step } from './steps';
+import { deleteActions, type Phase, prerequisite, type Step } from './steps';
 import { stopsAll } from './table';
 import { listDeletions } from './verdict';
 import { listLostUrls } from './workloads';
@@ -31,18 +31,13 @@ export interface Schedule {
 
 interface Work {
   readonly release: RenderedRelease;
-  /** The steps of its plan, or of its install. */
+  /** The steps of its plan, or of its install, and those for its surroundings. */
   readonly steps: readonly Step[];
   /** Undefined if the release is new, or needs no update. */
   readonly plan?: Plan;
   readonly clients: readonly Client[];
   /** The objects of the release that the file no longer has. */
   readonly leftovers: readonly KubeObject[];
-}
-
-/** A step that the user must confirm before anything changes. */
-export function prerequisite(text: string): Step {
-  return { id: 'confirm', phase: 'prepare', text, isManual: true, actions: [] };
 }
 
 export function scheduleSteps({ release, steps, plan, clients, leftovers }: Work): Schedule {
@@ -65,6 +60,7 @@ export function scheduleSteps({ release, steps, plan, clients, leftovers }: Work
       ...reconnect.after,
       ...inPhase('finish'),
       ...leftoverSteps(leftovers),
+      ...inPhase('verify'),
       ...inPhase('afterward'),
     ],
     lockedOut: reconnect.lockedOut,

@@ -26,6 +26,12 @@ wait_until() {
   done
 }
 
+# create_missing OBJECT JSON: never changes an object that exists.
+create_missing() {
+  uid=$(field "$1" '{.metadata.uid}') || exit
+  [ -n "$uid" ] || printf %s "$2" | kube create -f -
+}
+
 # ask_server POD COMMAND...
 ask_server() {
   server=$1

@@ -23,7 +23,7 @@ import { describeSubject, findState, listEarlierClaims, type Subject } from './s
 type SharedStep = StepType<Change, Subject>;
 
 /** Other steps, such as those for the user's workloads, go between the phases (schedule.ts). */
-export type Phase = 'prepare' | 'change' | 'roll' | 'finish' | 'afterward';
+export type Phase = 'prepare' | 'change' | 'roll' | 'finish' | 'verify' | 'afterward';
 
 /** A step with what it does in one change. */
 export interface Step extends Omit<SharedStep, 'text' | 'actions' | 'isNeeded' | 'isDue'> {
@@ -32,6 +32,14 @@ export interface Step extends Omit<SharedStep, 'text' | 'actions' | 'isNeeded' |
   readonly text: string;
   readonly actions: readonly Action[];
 }
+
+/** A step that the user must confirm before anything changes. */
+export function prerequisite(text: string): Step {
+  return { id: 'confirm', phase: 'prepare', text, isManual: true, actions: [] };
+}
+
+export const isPrerequisite = ({ isManual, phase }: Step): boolean =>
+  isManual === true && phase === 'prepare';
 
 export const deleteActions = (references: readonly string[], ...flags: string[]): Action[] =>
   references.length === 0
@@ -290,6 +298,15 @@ const ROLL = {
 } satisfies Record<string, SharedStep>;
 
 const FINISH = {
+  'restore-min-replicas': {
+    text: ({ loweredPods, minReplicas }) =>
+      `Set \`min-replicas-to-write\` back to ${minReplicas} in ${loweredPods.join(', ')}.`,
+    title: 'Restoring min-replicas-to-write',
+    needs: [EXEC_PERMISSION],
+    isDue: ({ loweredPods }) => loweredPods.length > 0,
+    actions: ({ loweredPods, minReplicas }) =>
+      configureActions(loweredPods, 'min-replicas-to-write', minReplicas),
+  },
   'delete-snapshots': {
     text:
       'Delete the leftover `dump.rdb` on each member. Otherwise, a restart of all pods would ' +

@@ -38,6 +38,8 @@ export interface Subject {
   /** The flags with which to delete all pods at once. */
   readonly stopOptions: readonly string[];
   readonly minReplicas: string;
+  /** The pods that run with a lower value than that. */
+  readonly loweredPods: readonly string[];
   /** The arguments of a CONFIG SET. */
   readonly memorySettings: readonly string[];
   readonly volumeSize: string;
@@ -90,6 +92,7 @@ export function describeSubject(change: Change): Subject {
     // A master whose data is not on a disk would wait for new pods, which cannot copy from it.
     stopOptions: before.isDurable ? [] : ['--grace-period=1'],
     minReplicas: String(after.minReplicas),
+    loweredPods: state?.loweredPods ?? [],
     memorySettings: listMemorySettings(after),
     volumeSize: requestedSize(after.claimTemplate) ?? '',
     toExpand: state?.toExpand ?? before.memberNames,

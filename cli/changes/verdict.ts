@@ -1,5 +1,6 @@
 // What speaks against a change, and what it costs: downtime, restarts, and risk to the data.
 
+import { sumBy } from 'es-toolkit/math';
 import {
   changesPodTemplate,
   filterKind,
@@ -10,10 +11,10 @@ import {
 } from '../kube';
 import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
-import { replacesPods } from '../topology';
+import { type Change, replacesPods } from '../topology';
 import { counted } from '../units';
 import { listLosses } from './losses';
-import { type Plan, restartsAll, splitByGroup, updatesClients } from './plan';
+import { hasStep, type Plan, restartsAll, splitByGroup, updatesClients } from './plan';
 import { needsNewVolumes, requiresAllReplicas } from './predicates';
 import { startsEmpty, stopsAll } from './table';
 
@@ -73,11 +74,8 @@ export const RESTART_SECONDS = 20;
 
 /** What the plan alone does not show. */
 interface CostFacts {
-  /**
-   * What `apply` has learned from the StorageClass, which `diff` does not read. With `handovers`,
-   * it replaces the volumes, and the master changes that often.
-   */
-  readonly volumes?: { readonly handovers?: number };
+  /** Whether a pod gets its new template and its new volume in one restart, as with `apply`. */
+  readonly holdsRollout?: boolean;
   /** Such as those that follow from the state of the cluster. */
   readonly moreDataRisks?: readonly string[];
   /** The workloads whose old settings stop working before they get the new ones. */
@@ -87,27 +85,51 @@ interface CostFacts {
 /** The lines with which `diff` and the preview of `apply` begin. */
 export function describeCost(
   plan: Plan,
-  { volumes, moreDataRisks = [], lockedOut = [] }: CostFacts = {},
+  { holdsRollout = false, moreDataRisks = [], lockedOut = [] }: CostFacts = {},
 ): string[] {
   const dataRisks = withoutDuplicates([...listDataRisks(plan.rows), ...moreDataRisks]);
-  const handovers = volumes?.handovers;
   const mayReplaceVolumes =
-    volumes === undefined && plan.steps.some(({ id }) => id === 'expand-volumes');
+    plan.change.live.groups === undefined && hasStep(plan, 'expand-volumes');
   const condition = mayReplaceVolumes ? ', if the StorageClass can expand volumes' : '';
-  const { before, after } = plan.change;
-  const restartingGroups = splitByGroup(plan.change).filter(
-    (group) =>
-      before.replicas > 0 &&
-      (handovers !== undefined || replacesPods(group) || needsNewVolumes(group)),
+  const restarts = splitByGroup(plan.change).map((group) =>
+    countRestarts(plan, group, holdsRollout),
   );
+  const handovers = Math.max(...restarts.map((group) => group.handovers));
   const lockout = updatesClients(plan) ? '; then until clients are updated' : '';
-  const keptMembers = restartingGroups.length > 0 ? Math.min(before.members, after.members) : 0;
   return [
-    `Downtime: ${describeDowntime(plan, handovers ?? keptMembers)}${condition}${lockout}`,
+    `Downtime: ${describeDowntime(plan, handovers)}${condition}${lockout}`,
     ...lockedOut.map(describeLockout),
-    `Restarts: ${describeRestarts(plan, restartingGroups.length * keptMembers)}${condition}`,
+    `Restarts: ${describeRestarts(
+      plan,
+      sumBy(restarts, (group) => group.members),
+    )}${condition}`,
     `Data:     ${describeDataRisk(plan, dataRisks)}`,
   ];
+}
+
+/** How many members of one group restart, and how often its master may change. */
+function countRestarts(
+  plan: Plan,
+  group: Change,
+  holdsRollout: boolean,
+): { members: number; handovers: number } {
+  const { before, after } = group;
+  if (before.replicas === 0) return { members: 0, handovers: 0 };
+  // A change that is refused has no steps that would name its volumes.
+  const replacesAll = replacesPods(group) || (plan.steps.length === 0 && needsNewVolumes(group));
+  const rolled = replacesAll ? Math.min(before.members, after.members) : 0;
+  const replaced = plan.steps
+    .flatMap(({ actions }) => actions)
+    .filter((action) => action.kind === 'replace-volumes')
+    .find((action) => action.group === after.group)?.volumes;
+  if (replaced === undefined) return { members: rolled, handovers: rolled };
+  const members = Math.max(rolled, replaced.length);
+  // Pods on an emptyDir are replaced in their order, so the master may have to move twice.
+  if (replaced.some(({ isOnEmptyDir }) => isOnEmptyDir)) return { members, handovers: 2 };
+  // The master's volume goes last, so it moves once. A member that cannot start is not the master.
+  const moves = replaced.every(({ isStuck }) => isStuck) ? 0 : 1;
+  const isOnePass = holdsRollout && hasStep(plan, 'replace-volumes');
+  return { members, handovers: moves + (isOnePass ? members - replaced.length : rolled) };
 }
 
 const describeLockout = (workload: KubeObject): string =>

@@ -23,6 +23,9 @@ import { needsNewVolumes } from './predicates';
  */
 export const MOVE_ANNOTATION = 'cdk8s-redis-ha/moving-volumes';
 
+/** On a StatefulSet, while `apply` holds its rollout with the strategy `OnDelete`. */
+export const HOLD_ANNOTATION = 'cdk8s-redis-ha/rollout-held';
+
 /** One replica group, in the file and on the cluster. */
 interface Group {
   readonly release: RenderedRelease;

@@ -25,6 +25,7 @@ export function addDiff(parent: Parent, run: Runner): void {
       '--allow-new',
       'confirm a first install, which diff cannot tell apart from a renamed release',
     )
+    .option('--create-namespace', 'add a step that creates a missing namespace')
     .option(
       '--script',
       'print the steps as a shell script that needs only kubectl, and exit with 0 if there is one',
@@ -40,7 +41,7 @@ export function addDiff(parent: Parent, run: Runner): void {
       }),
     )
     .action(
-      run(async ({ kubectl, terminal }, given, { allowNew, script, filename = [] }) => {
+      run(async ({ kubectl, terminal }, given, { script, filename = [], ...options }) => {
         const files = [...given, ...filename];
         if (files.length < 1 || files.length > 2)
           throw new CommandError('diff needs one or two files or directories');
@@ -55,7 +56,7 @@ export function addDiff(parent: Parent, run: Runner): void {
         try {
           const comparison = oldInput
             ? diffFiles(oldInput, newInput)
-            : await diffCluster(kubectl, newInput, allowNew === true);
+            : await diffCluster(kubectl, newInput, options);
           if (script) return { output: formatScript(comparison, newInput) };
           return {
             output: formatDiff(comparison, newInput),

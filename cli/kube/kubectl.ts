@@ -114,6 +114,14 @@ export class Kubectl {
     return (await this.list(kind, name, '--ignore-not-found', ...flags)).at(0);
   }
 
+  /** False also if the user may not read the object. */
+  public isMissing(kind: Resource, name: string): Promise<boolean> {
+    return this.get(kind, name).then(
+      (object) => object === undefined,
+      (error) => ignoreFailure('forbidden')(error) ?? false,
+    );
+  }
+
   /** The names of a Secret's keys; undefined if it does not exist. Its values stay in kubectl. */
   public async secretKeys(name: string): Promise<string[] | undefined> {
     checkName(name);

@@ -1,8 +1,12 @@
+import { isDeepStrictEqual } from 'node:util';
 import { COMPONENT_LABEL } from '../../lib/internal';
 import {
+  type CronJob,
   containerStatuses,
+  filterKind,
   findCondition,
   type Job,
+  type KubeObject,
   type Pod,
   stripLogPrefix,
   waitingMessage,
@@ -71,4 +75,27 @@ export function rcloneCause(line: string): string {
     .replace(RCLONE_PREFIX, '')
     .replace(S3_WRAPPERS, 'HTTP $1 ')
     .replace(NETWORK_WRAPPERS, '$1');
+}
+
+export const listUnfinishedBackupJobs = (objects: readonly KubeObject[]) =>
+  listNewestFirst('backup', filterKind(objects, 'Job')).filter(
+    (job) => jobStatus(job, []).state === 'under way',
+  );
+
+/**
+ * The unfinished backup Jobs that are not running and whose settings the CronJob no longer has,
+ * such as an image name with a typo. Until it times out, such a Job keeps the CronJob from starting
+ * another one.
+ *
+ * @param objects the release's Jobs and pods
+ */
+export function findBlockedJobs(objects: readonly KubeObject[], cronJob: CronJob): Job[] {
+  const isRunning = ({ metadata }: Job) =>
+    filterKind(objects, 'Pod')
+      .filter((pod) => pod.metadata.labels?.['job-name'] === metadata.name)
+      .some((pod) => containerStatuses(pod).some(({ state }) => state?.running));
+  const currentPodSpec = cronJob.spec.jobTemplate.spec.template.spec;
+  return listUnfinishedBackupJobs(objects).filter(
+    (job) => !isDeepStrictEqual(job.spec.template.spec, currentPodSpec) && !isRunning(job),
+  );
 }

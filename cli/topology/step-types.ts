@@ -18,6 +18,8 @@ export type Action =
       /** The StatefulSets to mark, so that a later run finds an unfinished move of their volumes. */
       readonly movingGroups?: readonly string[];
     }
+  /** Creates an object that no file declares. One of that name stays as it is. */
+  | { readonly kind: 'create'; readonly object: KubeObject }
   /** Applies these objects of the user. */
   | { readonly kind: 'apply-own'; readonly objects: readonly KubeObject[] }
   /** Waits until a workload has only new pods. `consequence` says what a failure means for it. */
@@ -83,6 +85,8 @@ export interface GroupState {
   readonly hasOldEngine: boolean;
   /** Whether the members may have snapshots, although persistence is now off. */
   readonly hasOldSnapshots: boolean;
+  /** The members that keep running with a lower `min-replicas-to-write` than the file has. */
+  readonly loweredPods: readonly string[];
   /** The members whose PVCs are too small, and can be expanded. */
   readonly toExpand: readonly string[];
   readonly toReplace: readonly MemberVolume[];

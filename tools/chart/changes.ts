@@ -38,6 +38,7 @@ const SUBJECT: Subject = {
   removedPods: ['@removed-pods@'],
   stopOptions: ['@stop-options@'],
   minReplicas: '@min-replicas@',
+  loweredPods: [],
   memorySettings: ['@memory-settings@'],
   volumeSize: '@size@',
   toExpand: ['@pods@'],

@@ -1,28 +1,22 @@
 // Preflight checks that stop an apply before it changes anything. Each throws a CommandError.
 
-import { isDefaultClass, type Plan, restartsAll, stopsAll } from '../../changes';
-import { CommandError, NeedsAttentionError } from '../../errors';
+import { type Group, type Plan, restartsAll, stopsAll } from '../../changes';
+import { NeedsAttentionError } from '../../errors';
 import {
   findByName,
   hasNewestRevision,
   hasStartedServer,
-  ignoreFailure,
-  isAllowed,
   isReady,
-  type KubeObject,
-  objectNames,
   type Pod,
   podRevision,
   stopsSecondMember,
 } from '../../kube';
 import { type Problem, type ReleaseStatus, releaseSelector, waitForPreflight } from '../../release';
 import { type Change, replacesPods } from '../../topology';
+import type { Context } from './context';
 import { hasMaster, readCurrentStatus } from './members';
-import { checkNodes } from './nodes';
-import type { Group } from './observation';
-import type { Context, Task } from './task';
 
-/** Checks that the new members can start, and that the old ones can be stopped. */
+/** Checks that the old members can be stopped. */
 export async function checkGroups(
   context: Context,
   groups: readonly Group[],
@@ -30,7 +24,6 @@ export async function checkGroups(
 ): Promise<void> {
   const volumes = groups.flatMap(({ state }) => state.toReplace);
   if (!context.force) {
-    await checkCapacity(context, groups, volumes.length > 0);
     const stopsMembers = groups.some(
       ({ set, state }) => set && (state.replacesPods || volumes.length > 0),
     );
@@ -41,8 +34,9 @@ export async function checkGroups(
   if (plan === undefined) return;
   for (const group of groups) {
     if (group.change === undefined) continue;
-    if (!context.force) await checkDataSurvives(group, group.change);
-    if (group.set === undefined) await checkOrphans(group, group.change);
+    const groupContext = { ...context, release: group.release };
+    if (!context.force) await checkDataSurvives(groupContext, group, group.change);
+    if (group.set === undefined) await checkOrphans(groupContext, group, group.change);
   }
 }
 
@@ -57,38 +51,6 @@ function mayLackPods(groups: readonly Group[]): boolean {
       ? pods.length > 0
       : pods.length < set.spec.replicas && (state.isMove || state.mustRecreate);
   return groups.some(isInterrupted) && groups.every(({ pods }) => pods.every(isReady));
-}
-
-/** Checks that the cluster can provide the pods and the volumes that do not exist yet. */
-async function checkCapacity(
-  context: Context,
-  groups: readonly Group[],
-  replacesVolumes: boolean,
-): Promise<void> {
-  const { members } = context.release;
-  // Two pods for three members can mean that a member is added, or that one is restarting.
-  // `replacesPods` tells them apart: it is true for an install and for a new number of members.
-  const addsPods = groups.some(({ pods, state }) => pods.length < members && state.replacesPods);
-  const addsVolumes = replacesVolumes || groups.some(({ claims }) => claims.length < members);
-  if (addsPods) await checkNodes(context);
-  if (addsVolumes) await checkStorageClass(context);
-}
-
-async function checkStorageClass({ kubectl, release }: Context): Promise<void> {
-  const wanted = release.claimTemplate?.spec?.storageClassName;
-  // An empty name asks for a PersistentVolume that has no class.
-  if (release.claimTemplate === undefined || wanted === '') return;
-  const classes = await kubectl.list('storageclasses').catch(ignoreFailure('forbidden'));
-  const isWanted = (each: KubeObject) =>
-    wanted === undefined ? isDefaultClass(each) : each.metadata.name === wanted;
-  if (classes === undefined || classes.some(isWanted)) return;
-  const names = objectNames(classes);
-  const fix =
-    classes.length > 0
-      ? `set storage.persistentVolumeClaim.storageClassName to one of: ${names}`
-      : 'install a volume provisioner, or use storage.emptyDir';
-  const missing = wanted === undefined ? 'default StorageClass' : `StorageClass ${wanted}`;
-  throw new CommandError(`the cluster has no ${missing}; ${fix}`);
 }
 
 /**
@@ -142,7 +104,7 @@ function mayProceedDespite(
       return hasMemberDown || isMigrating || isStateUnknown;
     }
     default:
-      // `referenceTasks` covers a missing object, and `checkDataSurvives` a failing disk.
+      // `checkReferences` covers a missing object, and `checkDataSurvives` a failing disk.
       return true;
   }
 }
@@ -171,7 +133,11 @@ function mayRepairMember(
  * StatefulSet, so an interrupted apply can leave that state. Members cannot be removed without the
  * StatefulSet, so any that the change removes must be gone already.
  */
-async function checkOrphans({ context, pods }: Group, { before, after }: Change): Promise<void> {
+async function checkOrphans(
+  context: Context,
+  { pods }: Group,
+  { before, after }: Change,
+): Promise<void> {
   if (after.members >= before.members) return;
   const { name, memberNames } = context.release;
   const isScaled = pods.every(({ metadata }) => memberNames.includes(metadata.name));
@@ -188,8 +154,8 @@ const dataLossError = (cause: string) =>
   );
 
 /** Checks that a copy of the data outlives the pods that this change stops. */
-async function checkDataSurvives(group: Group, change: Change): Promise<void> {
-  const { context, claims } = group;
+async function checkDataSurvives(context: Context, group: Group, change: Change): Promise<void> {
+  const { claims } = group;
   const { before, after } = change;
   if (stopsAll(change)) {
     const terminating = claims.find(({ metadata }) => metadata.deletionTimestamp);
@@ -223,21 +189,4 @@ async function checkSnapshots(context: Context, { before }: Change): Promise<voi
   const status = await readCurrentStatus(context).catch(() => undefined);
   const failing = status?.members.find(({ persistenceFails }) => persistenceFails);
   if (failing) throw dataLossError(`${failing.name} cannot save its snapshots`);
-}
-
-/** Checks permissions up front, so that a missing one doesn't surface halfway through. */
-export async function checkPermissions({ kubectl }: Context, tasks: readonly Task[]) {
-  const permissions = [...new Set(tasks.flatMap((task) => task.needs ?? []))];
-  const isGranted = await Promise.all(
-    permissions.map((permission) => isAllowed(kubectl, permission)),
-  );
-  // The message shows `create pods --subresource=exec` as `create pods/exec`.
-  const denied = permissions
-    .filter((_, index) => !isGranted[index])
-    .map((permission) => permission.replace(' --subresource=', '/'));
-  if (denied.length === 0) return;
-  const { namespace } = kubectl.flags;
-  throw new CommandError(
-    `you lack permissions for this change in the namespace ${namespace}: ${denied.join(', ')}`,
-  );
 }

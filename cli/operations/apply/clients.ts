@@ -30,8 +30,8 @@ import {
 import type { Manifests } from '../../manifests';
 import { findManagingTool, listReleases, type RenderedRelease } from '../../release';
 import { waitFor } from '../../wait';
+import type { Context } from './context';
 import { isNeededBy } from './skipped';
-import type { Context } from './task';
 
 /** Leaves out a workload that another tool manages, or that the user may not read or change. */
 export async function findClients(

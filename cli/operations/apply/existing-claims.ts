@@ -1,10 +1,10 @@
 // Protects the data on PVCs that already exist when a release is installed.
 
-import type { Plan } from '../../changes';
+import { type Plan, prerequisite, type Step } from '../../changes';
 import { NeedsAttentionError } from '../../errors';
 import { type Claim, hasReleaseLabel, type KubeObject, objectNames } from '../../kube';
 import { compareWithKeptData, type RenderedRelease } from '../../release';
-import { type Context, prerequisite, type Task } from './task';
+import type { Context } from './context';
 
 /**
  * What the user must check before an install.
@@ -13,26 +13,26 @@ import { type Context, prerequisite, type Task } from './task';
  * @throws CommandError if the data of an earlier install is at risk: this install would overwrite
  * it, use only some of its PVCs, or might be unable to load it
  */
-export async function existingClaimTasks(
+export async function existingClaimSteps(
   context: Context,
   objects: readonly KubeObject[],
-): Promise<Task[]> {
+): Promise<Step[]> {
   const keptClaims = context.release.filterAllClaims(objects);
-  const reuse = keptClaims.length > 0 ? reuseTasks(context, keptClaims) : [];
-  return [...reuse, ...(await foreignClaimTasks(context))];
+  const reuse = keptClaims.length > 0 ? reuseSteps(context, keptClaims) : [];
+  return [...reuse, ...(await foreignClaimSteps(context))];
 }
 
 /** What the user must check before a release on an emptyDir gets PVCs. */
-export async function firstClaimTasks(context: Context, { change }: Plan): Promise<Task[]> {
+export async function firstClaimSteps(context: Context, { change }: Plan): Promise<Step[]> {
   const getsClaims = !change.before.claimTemplate && change.after.claimTemplate;
-  return getsClaims ? foreignClaimTasks(context) : [];
+  return getsClaims ? foreignClaimSteps(context) : [];
 }
 
 /**
  * Checks that the release can start from the PVCs of an earlier install. `uninstall` records on
  * each PVC the settings that wrote its data. If a PVC has no such record, the user must check.
  */
-function reuseTasks({ release, force }: Context, claims: readonly Claim[]): Task[] {
+function reuseSteps({ release, force }: Context, claims: readonly Claim[]): Step[] {
   checkNoDataIsLost(release, claims);
   // For each PVC, the settings that differ; undefined if it has no record.
   const comparisons = claims.map((claim) => compareWithKeptData(release, claim));
@@ -78,7 +78,7 @@ function checkNoDataIsLost(
  * A StatefulSet finds its PVCs by name, such as `data-redis-0`. So it also adopts a PVC of that
  * name that something else has left, such as an earlier Helm chart.
  */
-async function foreignClaimTasks({ kubectl, release }: Context): Promise<Task[]> {
+async function foreignClaimSteps({ kubectl, release }: Context): Promise<Step[]> {
   const all = await kubectl.list('persistentvolumeclaims');
   const used = release.groups.flatMap((group) => all.filter((claim) => group.usesClaim(claim)));
   const foreign = used.filter((claim) => !hasReleaseLabel(claim));

@@ -2,7 +2,7 @@
 
 import { isActive } from '../../kube';
 import { releaseSelector } from '../../release';
-import type { Context } from './task';
+import type { Context } from './context';
 
 /** A running backup may still need an old ConfigMap, which is then left for the next apply. */
 export async function deleteUnlessInUse(

@@ -4,7 +4,7 @@ import { CommandError } from '../../errors';
 import { ignoreFailure, isAllowed } from '../../kube';
 import { findRelease, Member, type Problem, pollHealth, type ReleaseStatus } from '../../release';
 import { EXEC_PERMISSION, readStatus, selectTopology } from '../../topology';
-import type { Context } from './task';
+import type { Context } from './context';
 
 /** How long a ready member may take to be eligible for a failover, in seconds. */
 const SETTLE_SECONDS = 60;
@@ -82,7 +82,7 @@ export async function makeMaster(
   if (problem) throw new CommandError(`${problem}; run this command again`);
 }
 
-export const connectTo = ({ kubectl }: Context, pod: string) =>
+const connectTo = ({ kubectl }: Context, pod: string) =>
   new Member(kubectl, pod, { seconds: 10 });
 
 /** Whether one of the release's members is a master. This works without a StatefulSet. */

@@ -1,4 +1,4 @@
-// Reads the state of the cluster that an apply bases its tasks on.
+// Reads the state of the cluster that an apply bases its steps on.
 
 import { needsServerSideApply } from '../../../lib/internal';
 import {
@@ -6,27 +6,23 @@ import {
   compare,
   compareWithRunning,
   dryRun,
-  type GroupOnCluster,
+  type Group,
   type Plan,
   readInstalled,
-  splitByGroup,
+  toGroup,
 } from '../../changes';
 import { NeedsAttentionError } from '../../errors';
 import {
-  type Claim,
   filterDeclared,
   filterKind,
   findByName,
   type KubeObject,
   lastApplied,
-  type Pod,
   pairObjects,
-  type StatefulSet,
 } from '../../kube';
 import { findManagingTool } from '../../release';
-import type { Change, GroupState } from '../../topology';
+import type { Context } from './context';
 import { inspectRollout } from './rollout-state';
-import type { Context } from './task';
 
 export interface Observation {
   /** The objects on the cluster that belong to the release, or that its manifests replace. */
@@ -39,20 +35,6 @@ export interface Observation {
   /** Whether the change is possible, and its steps (changes/table.ts). Undefined for an install. */
   readonly plan?: Plan;
   readonly groups: readonly Group[];
-}
-
-/** One replica group (a StatefulSet, such as a shard), in the file and on the cluster. */
-export interface Group {
-  /** The context whose `release` is this group. */
-  readonly context: Context;
-  /** The StatefulSet on the cluster. */
-  readonly set?: StatefulSet;
-  /** Undefined if the group is new. */
-  readonly change?: Change;
-  readonly pods: readonly Pod[];
-  /** The existing PVCs of the members that remain after the apply. */
-  readonly claims: readonly Claim[];
-  readonly state: GroupState;
 }
 
 /**
@@ -84,29 +66,9 @@ export async function observeRelease(
   }));
   const changes = await compareWithRunning(kubectl, installed, before, after);
   const plan = changes.plans.at(0);
-  const groups = installed.map((group) => observeGroup(context, group, changes));
+  const groups = installed.map((group) => toGroup(group, changes));
   return { before, after, running, changes, plan, groups };
 }
-
-function observeGroup(
-  context: Context,
-  { release, set, objects }: GroupOnCluster,
-  { plans, live }: Changes,
-): Group {
-  const groupChanges = plans.flatMap((plan) => splitByGroup(plan.change));
-  return {
-    context: { ...context, release },
-    set,
-    change: groupChanges.find((change) => change.after.group === release.group),
-    pods: release.filterPods(objects),
-    claims: release.filterClaims(objects).filter((claim) => release.usesClaim(claim)),
-    state: live?.get(release.title)?.groups?.get(release.group) as GroupState,
-  };
-}
-
-/** Whether the apply replaces the pods of a group that is already installed. */
-export const replacesExistingPods = ({ groups }: Observation) =>
-  groups.some(({ change, state }) => change !== undefined && state.replacesPods);
 
 /** Whether the manifests are applied and rolled out. */
 export function isUpToDate(

@@ -3,7 +3,7 @@
 // workloads whose connection changes (clients.ts).
 
 import { memoize } from 'es-toolkit/function';
-import { type Client, isConnected, listGeneratedKeys } from '../../changes';
+import { type Client, isConnected, listGeneratedKeys, type Phase, type Step } from '../../changes';
 import {
   filterKind,
   findPodSpec,
@@ -17,7 +17,6 @@ import {
 } from '../../kube';
 import { findMissingForChange, type RenderedRelease } from '../../release';
 import { isNeededBy } from './skipped';
-import type { Context, Task } from './task';
 
 /** The user's objects that the apply of one release creates. */
 export interface OwnObjects {
@@ -61,7 +60,7 @@ export async function findCreatableObjects(
     async (object: KubeObject) => {
       const hasHome =
         knownHomes.includes(homeOf(object)) ||
-        (await hasNamespace(kubectl, object.metadata.namespace));
+        !(await kubectl.isMissing('namespaces', object.metadata.namespace));
       return hasHome && mayCreate(kubectl, object);
     },
     {
@@ -87,14 +86,6 @@ async function filterMissing(kubectl: Kubectl, objects: readonly KubeObject[]) {
     if ((await read([object]))?.length === 0) missing.push(object);
   }
   return missing;
-}
-
-/** If the user may not read the namespace, this assumes that it exists. */
-export function hasNamespace(kubectl: Kubectl, name: string): Promise<boolean> {
-  return kubectl.get('namespaces', name).then(
-    (namespace) => namespace !== undefined,
-    (error) => ignoreFailure('forbidden')(error) ?? true,
-  );
 }
 
 function mayCreate(kubectl: Kubectl, { apiVersion, kind, metadata }: KubeObject): Promise<boolean> {
@@ -125,10 +116,11 @@ export function selectOwnObjects(
   };
 }
 
-export function ownObjectTasks(
-  { kubectl, release }: Context,
+export function ownObjectSteps(
+  release: RenderedRelease,
   objects: readonly KubeObject[],
-): Task[] {
+  phase: Phase,
+): Step[] {
   if (objects.length === 0) return [];
   const titles = objects.map((object) =>
     homeOf(object) === release.namespace || object.kind === 'Namespace'
@@ -137,9 +129,11 @@ export function ownObjectTasks(
   );
   return [
     {
+      id: 'create-others',
+      phase,
       text: `Create your ${titles.join(', ')}.`,
       title: 'Creating your own objects',
-      run: () => kubectl.in(undefined).apply(objects),
+      actions: [{ kind: 'apply-own', objects }],
     },
   ];
 }

@@ -1,41 +1,71 @@
-// Turns the steps of a plan (changes/schedule.ts) into tasks, by performing their actions.
+// Performs the steps of a plan (changes/schedule.ts).
 
-import { MOVE_ANNOTATION, readInstalled, type Step } from '../../changes';
-import { guide } from '../../command-lines';
+import {
+  describeStep,
+  HOLD_ANNOTATION,
+  MOVE_ANNOTATION,
+  readInstalled,
+  type Step,
+} from '../../changes';
+import { cliCommand, guide } from '../../command-lines';
+import { CommandError, NeedsAttentionError } from '../../errors';
 import { type KubeObject, SERVER_SIDE, writeManifests } from '../../kube';
-import { findRelease, waitUntilAvailable } from '../../release';
-import type { Progress } from '../../terminal';
+import { findRelease, type RenderedRelease, waitUntilAvailable } from '../../release';
+import type { Progress, Terminal } from '../../terminal';
 import type { Action } from '../../topology';
 import { takeBackup } from '../backup';
 import { applyOwnObjects, waitForOldPods } from './clients';
+import type { Context } from './context';
 import { deleteUnlessInUse } from './leftovers';
 import { hasMaster, makeMaster } from './members';
 import { watchPending, watchRollout } from './rollout';
 import { addPassword } from './secrets';
-import type { Context, Task } from './task';
 import { replaceVolumes } from './volume-replacement';
 
-export function toTasks(
+/** @throws CommandError at the first step that fails */
+export async function performSteps(
   context: Context,
   steps: readonly Step[],
   manifests: readonly KubeObject[],
-): Task[] {
+  terminal: Terminal,
+): Promise<void> {
   const isHeld = steps.some(({ holdsRollout }) => holdsRollout);
   const applied = isHeld ? manifests.map(holdRollout) : manifests;
-  return steps.map((step): Task => {
-    const { text, title, needs, isRoutine, phase } = step;
-    if (step.isManual) return { text, isPrerequisite: phase === 'prepare' };
-    const run = async (progress: Progress) => {
-      // With a master of its own, the release has already ended its migration.
-      if (step.endsMigration && (await hasMaster(context))) return undefined;
-      let result: unknown;
-      for (const action of step.actions) result = await perform(context, action, applied, progress);
-      if (step.holdsRollout) await applyManifests(context, manifests);
-      return result;
-    };
-    const describeResult = step.id === 'upgrade-backup' ? describeWayBack : undefined;
-    return { text, title, needs, isRoutine, run, describeResult };
-  });
+
+  async function performStep(step: Step, progress: Progress): Promise<unknown> {
+    // With a master of its own, the release has already ended its migration.
+    if (step.endsMigration && (await hasMaster(context))) return undefined;
+    let result: unknown;
+    for (const action of step.actions) result = await perform(context, action, applied, progress);
+    if (step.holdsRollout) await applyManifests(context, manifests);
+    return result;
+  }
+
+  for (const step of steps) {
+    if (step.isManual) {
+      terminal.info(describeStep(step));
+      continue;
+    }
+    try {
+      const title = step.title ?? step.text;
+      const result = await terminal.step(title, (progress) => performStep(step, progress));
+      if (step.id === 'upgrade-backup') terminal.info(describeWayBack(result));
+    } catch (error) {
+      if (step.id !== 'test-backup' || !(error instanceof CommandError)) throw error;
+      throw new BrokenBackupsError(context.release, error);
+    }
+  }
+}
+
+/** The change itself has succeeded. */
+export class BrokenBackupsError extends NeedsAttentionError {
+  public constructor({ name, namespace }: RenderedRelease, cause: Error) {
+    const retry = cliCommand(namespace, 'backup', 'create', name);
+    super(
+      `${name} is running, but its backups do not work: ${cause.message}\n` +
+        `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
+    );
+  }
 }
 
 /** The backup Job itself spares the last backup of the old engine: see `prune` in upload.sh. */
@@ -46,16 +76,18 @@ const describeWayBack = (backupId: unknown): string =>
 /** With the strategy `OnDelete`, a pod gets the new template only when it is deleted. */
 function holdRollout(object: KubeObject): KubeObject {
   if (object.kind !== 'StatefulSet') return object;
-  return { ...object, spec: { ...object.spec, updateStrategy: { type: 'OnDelete' } } };
+  const spec = { ...object.spec, updateStrategy: { type: 'OnDelete' } };
+  return annotate({ ...object, spec }, HOLD_ANNOTATION, 'true');
 }
 
 function markMove(object: KubeObject, groups: readonly string[] = []): KubeObject {
   if (object.kind !== 'StatefulSet' || !groups.includes(object.metadata.name)) return object;
   // With a new value, the controller tries again now, if a quota has made it back off.
-  const annotations = {
-    ...object.metadata.annotations,
-    [MOVE_ANNOTATION]: new Date().toISOString(),
-  };
+  return annotate(object, MOVE_ANNOTATION, new Date().toISOString());
+}
+
+function annotate(object: KubeObject, key: string, value: string): KubeObject {
+  const annotations = { ...object.metadata.annotations, [key]: value };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
@@ -63,6 +95,12 @@ async function applyManifests({ kubectl }: Context, manifests: readonly KubeObje
   // Monitoring objects can be in other namespaces.
   const anywhere = kubectl.in(undefined);
   await writeManifests(anywhere, await readInstalled(anywhere, manifests), manifests);
+}
+
+async function createMissing({ kubectl }: Context, object: KubeObject): Promise<void> {
+  const existing = await kubectl.send([object], 'get', '--ignore-not-found');
+  if (existing.length > 0) return;
+  await kubectl.run(['create', '--filename=-'], { input: JSON.stringify(object) });
 }
 
 function perform(
@@ -82,6 +120,8 @@ function perform(
       if (action.serverSide) return kubectl.in(undefined).apply(marked, ...SERVER_SIDE);
       return applyManifests(context, marked);
     }
+    case 'create':
+      return createMissing(context, action.object);
     case 'apply-own':
       return applyOwnObjects(kubectl, action.objects);
     case 'old-pods':

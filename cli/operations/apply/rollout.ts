@@ -23,9 +23,9 @@ import {
 } from '../../release';
 import type { Progress } from '../../terminal';
 import type { Pending } from '../../topology';
+import type { Context } from './context';
 import { findLostMember, readCurrentStatus } from './members';
 import { inspectRollout, type RolloutState } from './rollout-state';
-import type { Context } from './task';
 
 const POLL_MILLISECONDS = 2000;
 

@@ -1,4 +1,4 @@
-// Applies one release: shows the plan, asks for confirmation, and runs the plan's tasks.
+// Applies one release: shows the plan, asks for confirmation, and performs its steps.
 
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -8,6 +8,7 @@ import {
   formatLosses,
   formatNotes,
   formatObstacles,
+  isPrerequisite,
   listFindings,
   numberedStep,
   type Plan,
@@ -21,11 +22,12 @@ import { deletesItsClaims, objectNames } from '../../kube';
 import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
+import type { Context } from './context';
 import { readFinalFindings } from './members';
+import { BrokenBackupsError, performSteps } from './perform';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
 import type { Target } from './targets';
-import type { Context, Task } from './task';
 
 export interface ApplySettings extends Pick<Context, 'timeoutSeconds' | 'force'> {
   /** Whether the user has done the manual steps that must come first. */
@@ -65,7 +67,7 @@ export async function applyRelease(
   const plan = await terminal.step(`Comparing ${release.title} with the cluster`, makePlan);
   const changePlan = plan.changes.plans.at(0);
   const isInstall = changePlan === undefined;
-  const steps = listTaskTexts(plan);
+  const steps = listStepTexts(plan);
   const hasWork = steps.length > 0;
   if (changePlan?.verdict === 'impossible') {
     print(paragraphs(formatObstacles(changePlan), formatEffects(plan.changes)));
@@ -86,7 +88,9 @@ export async function applyRelease(
       return { name, namespace, result: 'dry run', steps, problems: [], remaining: [] };
   }
 
-  await runTasks(plan, session, adviseWayBack(release, isInstall));
+  await performSteps(context, plan.steps, manifests, terminal).catch((error) => {
+    throw withAdvice(error, plan, adviseWayBack(release, isInstall));
+  });
   const { problems, warnings } = await terminal.step(`Checking ${name}`, async () => {
     await waitUntilAvailable(context.kubectl, name);
     return readFinalFindings(context, { hasChanged: hasWork });
@@ -100,15 +104,15 @@ export async function applyRelease(
   return { name, namespace, result: hasWork ? outcome : 'unchanged', steps, problems, remaining };
 }
 
-const listTaskTexts = ({ tasks }: ApplyPlan) => tasks.map(({ text }) => text);
+const listStepTexts = ({ steps }: ApplyPlan) => steps.map(({ text }) => text);
 
-function formatPlan({ changes, tasks, handovers, lockedOut, reusedClaims }: ApplyPlan): string {
+function formatPlan({ changes, steps, moreDataRisks, lockedOut, reusedClaims }: ApplyPlan): string {
   const effects = formatEffects(changes);
-  const showsSteps = effects === '' || tasks.some(({ isRoutine }) => !isRoutine);
+  const showsSteps = effects === '' || steps.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
     ...changes.plans.map((changePlan) =>
       [
-        ...describeCost(changePlan, { volumes: { handovers }, lockedOut }),
+        ...describeCost(changePlan, { holdsRollout: true, moreDataRisks, lockedOut }),
         ...formatLosses(listFindings(changePlan)),
       ].join('\n'),
     ),
@@ -117,12 +121,10 @@ function formatPlan({ changes, tasks, handovers, lockedOut, reusedClaims }: Appl
       : '',
     effects || 'The settings do not change.',
     ...changes.plans.map(formatNotes),
-    showsSteps ? section('Steps:', tasks.map(describeTask).map(numberedStep)) : '',
+    showsSteps ? section('Steps:', steps.map(numberedStep)) : '',
   );
   return `${text}\n`;
 }
-
-const describeTask = ({ text, run }: Task) => (run ? text : `Up to you: ${text}`);
 
 function describeState(hasChanged: boolean, problems: readonly Problem[]): string {
   if (!hasChanged) return 'up to date';
@@ -169,7 +171,7 @@ async function confirmPlan(
   makePlan: () => Promise<ApplyPlan>,
   session: Session,
 ): Promise<boolean> {
-  const hasPrerequisites = plan.tasks.some((task) => task.isPrerequisite);
+  const hasPrerequisites = plan.steps.some(isPrerequisite);
   if (hasPrerequisites && !hasDonePrerequisites && !session.dryRun)
     await confirmPrerequisites(session);
 
@@ -180,7 +182,7 @@ async function confirmPlan(
 
   // The user may have taken a while to answer, and an earlier rollout may have moved on meanwhile.
   const latest = await session.terminal.step(`Checking ${name} again`, makePlan);
-  if (isDeepStrictEqual(listTaskTexts(latest), listTaskTexts(plan))) return true;
+  if (isDeepStrictEqual(listStepTexts(latest), listStepTexts(plan))) return true;
   throw new NeedsAttentionError(
     `${name} now needs different steps, so nothing was changed; run this command again`,
   );
@@ -195,26 +197,14 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
 }
 
 /** @param wayBack suggested if the apply gets stuck */
-async function runTasks(
-  { tasks, handovers }: ApplyPlan,
-  { terminal }: Session,
-  wayBack: string,
-): Promise<void> {
-  const isMove = handovers !== undefined;
-  try {
-    for (const task of tasks) {
-      if (!task.run) terminal.info(describeTask(task));
-      const result = task.run && (await terminal.step(task.title ?? task.text, task.run));
-      if (task.describeResult) terminal.info(task.describeResult(result));
-    }
-  } catch (error) {
-    // An unfinished move leaves a release that does not heal by itself.
-    const needsAdvice = error instanceof StuckError || (isMove && error instanceof CommandError);
-    if (!needsAdvice) throw error;
-    throw new CommandError(
-      `${error.message}\nOnce the cause is fixed, you can run this command again.\n${wayBack}`,
-    );
-  }
+function withAdvice(error: unknown, { steps }: ApplyPlan, wayBack: string): unknown {
+  if (!(error instanceof CommandError) || error instanceof BrokenBackupsError) return error;
+  // An unfinished move leaves a release that does not heal by itself.
+  const isMove = steps.some(({ actions }) => actions.at(0)?.kind === 'replace-volumes');
+  if (!isMove && !(error instanceof StuckError)) return error;
+  return new CommandError(
+    `${error.message}\nOnce the cause is fixed, you can run this command again.\n${wayBack}`,
+  );
 }
 
 function adviseWayBack(release: RenderedRelease, isInstall: boolean): string {

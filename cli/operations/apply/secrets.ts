@@ -25,8 +25,8 @@ import {
   type SecretKey,
 } from '../../release';
 import type { PasswordAction } from '../../topology';
+import type { Context } from './context';
 import { listSyncedSecrets } from './own-objects';
-import type { Context } from './task';
 
 /** The Secrets on the cluster, by name. One that does not exist is undefined. */
 type Secrets = ReadonlyMap<string, Secret | undefined>;

@@ -6,9 +6,9 @@ import { claimName, readWarning, releaseSelector } from '../../release';
 import type { Progress } from '../../terminal';
 import type { MemberVolume } from '../../topology';
 import { waitFor } from '../../wait';
+import type { Context } from './context';
 import { findMaster, makeMaster, readCurrentStatus, waitUntilHealthy } from './members';
 import { watchRollout } from './rollout';
-import type { Context } from './task';
 
 const CLAIM_SECONDS = 60;
 

@@ -1,25 +1,22 @@
 // Takes a backup now, by starting a Job from the release's backup CronJob.
 
-import { isDeepStrictEqual } from 'node:util';
 import { CommandError } from '../../errors';
 import {
-  type CronJob,
   containerStatuses,
-  filterKind,
   findUnstartedPodNode,
   type Job,
   type Kubectl,
-  type KubeObject,
   objectReference,
   type Pod,
   waitingMessage,
 } from '../../kube';
 import {
   type BackupResult,
+  findBlockedJobs,
   type InstalledRelease,
   jobResult,
   jobStatus,
-  listNewestFirst,
+  listUnfinishedBackupJobs,
   parseBackupName,
 } from '../../release';
 import type { Session } from '../../session';
@@ -86,29 +83,6 @@ export async function takeBackup(
   const { file, bytes, lastGood = '' } = await waitForResult(kubectl, jobName, progress);
   const backup = toStoredBackup(release, parseBackupName(file)?.series, file, bytes);
   return { backup, lastGood: parseBackupName(lastGood)?.id };
-}
-
-const listUnfinishedBackupJobs = (objects: readonly KubeObject[]) =>
-  listNewestFirst('backup', filterKind(objects, 'Job')).filter(
-    (job) => jobStatus(job, []).state === 'under way',
-  );
-
-/**
- * The unfinished backup Jobs that are not running and whose settings the CronJob no longer has,
- * such as an image name with a typo. Until it times out, such a Job keeps the CronJob from starting
- * another one.
- *
- * @param objects the release's Jobs and pods
- */
-export function findBlockedJobs(objects: readonly KubeObject[], cronJob: CronJob): Job[] {
-  const isRunning = ({ metadata }: Job) =>
-    filterKind(objects, 'Pod')
-      .filter((pod) => pod.metadata.labels?.['job-name'] === metadata.name)
-      .some((pod) => containerStatuses(pod).some(({ state }) => state?.running));
-  const currentPodSpec = cronJob.spec.jobTemplate.spec.template.spec;
-  return listUnfinishedBackupJobs(objects).filter(
-    (job) => !isDeepStrictEqual(job.spec.template.spec, currentPodSpec) && !isRunning(job),
-  );
 }
 
 async function waitForResult(

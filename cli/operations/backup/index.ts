@@ -1,5 +1,5 @@
 export { saveCopies } from './copies';
-export { createBackup, findBlockedJobs, takeBackup } from './create';
+export { createBackup, takeBackup } from './create';
 export { downloadCurrent, downloadStored, listBackups } from './download';
 export { checkFileIsNew } from './dump';
 export { restoreRelease } from './restore';

@@ -3,6 +3,7 @@
 // release that a GitOps sync would delete.
 
 import { isDeepStrictEqual } from 'node:util';
+import { partition } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
 import {
   type Changes,
@@ -25,17 +26,20 @@ import {
   listClients,
   listFindings,
   listOfReleases,
+  listSurroundingSteps,
   losesConnection,
   type Plan,
   readInstalled,
   restartsAll,
+  type Step,
   toFindings,
 } from '../../changes';
-import { cliCommand, guide } from '../../command-lines';
+import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
 import {
   countsOutdatedPods,
   filterKind,
+  findByName,
   firstStatefulSets,
   ignoreFailure,
   isSameRelease,
@@ -64,7 +68,7 @@ import {
 } from '../../release';
 import { readStatus, replacesPods } from '../../topology';
 import { findClientRisks, readClientPolicies, readClientRisks } from './client-risks';
-import { findMissingObjectRisks } from './references';
+import { inspectSurroundings } from './surroundings';
 
 export interface Comparison {
   readonly changes: Changes;
@@ -78,6 +82,10 @@ export interface Comparison {
   readonly unapplied: readonly KubeObject[];
   /** The installed releases with an unfinished update, such as `redis in shop`. */
   readonly updating: readonly string[];
+  /** The steps for what surrounds each release, by its title. */
+  readonly surrounding: ReadonlyMap<string, readonly Step[]>;
+  /** The namespaces that the steps create. */
+  readonly newNamespaces: readonly string[];
   /** Empty if an apply is enough. */
   readonly findings: readonly Finding[];
 }
@@ -85,6 +93,16 @@ export interface Comparison {
 /** Advice for a refused change can do harm, such as deleting the policy of pods without a password. */
 const listPossiblePlans = ({ plans }: Changes) =>
   plans.filter(({ verdict }) => verdict !== 'impossible');
+
+/** The releases that are new, or whose change is possible. */
+function listPossible(objects: readonly KubeObject[], { plans }: Changes) {
+  return listReleases(objects)
+    .map((release) => ({
+      release,
+      plan: plans.find(({ change }) => change.after.title === release.title),
+    }))
+    .filter(({ plan }) => plan?.verdict !== 'impossible');
+}
 
 const toUrlFindings = (brokenUrls: readonly string[]): Finding[] =>
   toFindings(
@@ -111,7 +129,23 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
   const installed = before.manifests;
   const clients = findClients(applications, installed, after, unapplied, changes);
   findings.push(...findOrderFindings(changes, clients));
-  return { changes, installed, clients, applications, unapplied, updating: [], findings };
+  const surrounding = new Map(
+    listPossible(after.manifests, changes).map(({ release, plan }) => [
+      release.title,
+      listSurroundingSteps({ release, plan, others: after.others }),
+    ]),
+  );
+  return {
+    changes,
+    installed,
+    clients,
+    applications,
+    unapplied,
+    updating: [],
+    surrounding,
+    newNamespaces: [],
+    findings,
+  };
 }
 
 /** Without the clients of a release whose change is refused. */
@@ -148,16 +182,21 @@ function findOrderFindings(changes: Changes, clients: readonly Client[]): Findin
     .map((plan) => ({ kind: 'steps', plan }));
 }
 
-/** @param allowsNew whether the user has confirmed that a release that is not installed is new */
+interface ClusterOptions {
+  /** Whether the user has confirmed that a release that is not installed is new. */
+  readonly allowNew?: boolean;
+  readonly createNamespace?: boolean;
+}
+
 export async function diffCluster(
   kubectl: Kubectl,
   input: Manifests,
-  allowsNew: boolean,
+  { allowNew, createNamespace }: ClusterOptions,
 ): Promise<Comparison> {
   const { manifests } = input;
   await checkCrds(kubectl, manifests);
   const before = await readInstalled(kubectl, manifests);
-  const after = await dryRun(kubectl, before, manifests).catch(explainMissingNamespace);
+  const { after, newNamespaces } = await dryRunInput(kubectl, before, input, createNamespace);
   const groups = await readGroups(kubectl, before, after);
   const changes = await compareWithRunning(kubectl, groups, before, after);
 
@@ -171,12 +210,21 @@ export async function diffCluster(
     ...findTakeoverRisks(changes),
     ...findKeptServiceSettings(before, manifests),
     ...newReleases.flatMap(findReusedClaimRisks),
-    ...(allowsNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
+    ...(allowNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
   ]);
   findings.push(...toUrlFindings(await readBrokenUrls(kubectl, listClients(input), input.others)));
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
-  for (const release of listReleases(after))
-    findings.push(...(await findMissingObjectRisks(kubectl, release, changes, input.others)));
+  const surrounding = new Map<string, readonly Step[]>();
+  for (const { release, plan } of listPossible(after, changes)) {
+    const cluster = { before, groups, changes, newNamespaces };
+    const found = await inspectSurroundings(
+      kubectl,
+      { release, plan, others: input.others },
+      cluster,
+    );
+    surrounding.set(release.title, found.steps);
+    findings.push(...found.findings);
+  }
   const policies = await readClientPolicies(kubectl, listClients(input));
   for (const plan of listPossiblePlans(changes)) {
     const lockouts = await findLockoutRisks(kubectl, plan);
@@ -188,7 +236,17 @@ export async function diffCluster(
   const clients = findClients(applications, before, input, unapplied, changes);
   findings.push(...findOrderFindings(changes, clients));
   const updating = listUpdating(groups);
-  return { changes, installed: before, clients, applications, unapplied, updating, findings };
+  return {
+    changes,
+    installed: before,
+    clients,
+    applications,
+    unapplied,
+    updating,
+    surrounding,
+    newNamespaces,
+    findings,
+  };
 }
 
 function listUpdating(groups: readonly GroupOnCluster[]): string[] {
@@ -364,13 +422,31 @@ const describeRename = ({ name, namespace }: RenderedRelease, hint = '') =>
   `${name} is not installed in ${namespace}, and would start empty. If it is a renamed or moved ` +
   `release${hint}, a sync with pruning deletes the old one. If it is new, add --allow-new.`;
 
-/** The API server says `namespaces "shop" not found`, because a dry run cannot create one. */
-function explainMissingNamespace(error: Error): never {
-  const namespace = /namespaces "([a-z0-9-]+)" not found/.exec(error.message)?.[1];
-  if (namespace === undefined) throw error;
-  const preview = cliCommand(namespace, 'apply', 'FILE', '--create-namespace', '--dry-run');
-  throw new CommandError(
-    `the namespace ${namespace} does not exist, so there is nothing to compare with. To preview ` +
-      `a first install, run \`${preview}\``,
-  );
+/** A dry run cannot create a namespace, so the manifests in a new one stay as they are. */
+async function dryRunInput(
+  kubectl: Kubectl,
+  before: readonly KubeObject[],
+  { manifests, others }: Manifests,
+  mayCreateNamespace = false,
+): Promise<{ after: KubeObject[]; newNamespaces: string[] }> {
+  const newNamespaces: string[] = [];
+  const isInNew = ({ metadata }: KubeObject) => newNamespaces.includes(metadata.namespace);
+  for (;;) {
+    const [untried, tried] = partition(manifests, isInNew);
+    try {
+      return { after: [...(await dryRun(kubectl, before, tried)), ...untried], newNamespaces };
+    } catch (error) {
+      const name = /namespaces "([a-z0-9-]+)" not found/.exec((error as Error).message)?.[1];
+      const isOfRelease = firstStatefulSets(tried).some(
+        ({ metadata }) => metadata.namespace === name,
+      );
+      if (name === undefined || !isOfRelease) throw error;
+      // The name may have a typo.
+      if (!mayCreateNamespace && !findByName(filterKind(others, 'Namespace'), name))
+        throw new CommandError(
+          `the namespace ${name} does not exist; add --create-namespace to make that a step`,
+        );
+      newNamespaces.push(name);
+    }
+  }
 }

@@ -5,6 +5,7 @@ import {
   isConnected,
   listInstallSteps,
   listLeftovers,
+  namespaceStep,
   type Plan,
   type Qualifier,
   type Step,
@@ -64,7 +65,7 @@ function listInstalls(changes: Changes): Rollout[] {
 
 /** The whole plan of each release that is new or has a possible change. New ones go first. */
 function listRollouts(comparison: Comparison, isWhole: boolean): Rollout[] {
-  const { changes, clients, installed } = comparison;
+  const { changes, clients, installed, surrounding } = comparison;
   const updates = changes.plans
     .filter((plan) => plan.verdict !== 'impossible' && (isWhole || isAffected(plan, comparison)))
     .map((plan): Rollout => ({ release: plan.change.after, steps: plan.steps, plan }));
@@ -76,6 +77,7 @@ function listRollouts(comparison: Comparison, isWhole: boolean): Rollout[] {
     );
     const { steps } = scheduleSteps({
       ...rollout,
+      steps: [...rollout.steps, ...(surrounding.get(release.title) ?? [])],
       clients: clients.filter(({ releases }) =>
         releases.some(({ title }) => title === release.title),
       ),
@@ -134,8 +136,13 @@ export function listProcedures(
   const sorted = sortOwnObjects(procedures, comparison, input);
   const { before, after = [], leftOut = [] } = sorted;
   const timings = isWhole ? { before, after: [...after, ...leftOut] } : sorted;
+  const completed = withOwnObjects(procedures, timings, chooseQualifier(comparison, input));
+  // They go first, because the user's objects of all namespaces may be applied in one step.
+  const namespaceSteps = comparison.newNamespaces.map(namespaceStep);
   return {
-    procedures: withOwnObjects(procedures, timings, chooseQualifier(comparison, input)),
+    procedures: completed.map((procedure, index) =>
+      index === 0 ? { ...procedure, steps: [...namespaceSteps, ...procedure.steps] } : procedure,
+    ),
     leftOut,
   };
 }

@@ -2,9 +2,7 @@
 
 import { DESCRIPTOR_ANNOTATION } from '../../../lib/internal';
 import {
-  type Changes,
   defineKube,
-  endsMigration,
   formatCommands,
   listFunctions,
   listTexts,
@@ -12,12 +10,10 @@ import {
   prerequisite,
   type Step,
 } from '../../changes';
-import { commandLine, guide, quoteForShell } from '../../command-lines';
+import { commandLine, quoteForShell } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { wrapped } from '../../layout';
 import { formatScopeCall, type Manifests } from '../../manifests';
-import type { RenderedRelease } from '../../release';
-import { isMigrating } from '../../topology';
 import { printable } from '../../untrusted-text';
 import type { Comparison } from './compare';
 import { type Procedure, toPlace } from './procedure';
@@ -57,7 +53,7 @@ up_to_you() {
 
 report_failure() {
   echo "Step \${current-0} did not finish. To go on, fix the cause, and run this script again." >&2
-  echo 'To go back, write a script as you did this one, but for PREVIOUS_FILE, and run that.' >&2
+  echo 'To go back, write a script for PREVIOUS_FILE against the cluster, and run that.' >&2
   exit 1
 }
 trap report_failure EXIT`;
@@ -83,8 +79,9 @@ export function formatScript(comparison: Comparison, input: Manifests): string {
     blocks.push(defineKube(procedure.releases[0].namespace));
     for (const step of withWarnings(procedure, comparison, number === 0)) {
       blocks.push(formatStep(step, ++number, procedure));
-      // A change that repairs a release cannot wait for its members.
-      if (step.isManual || step.id === 'check-members') skippable.push(number);
+      // A change that repairs a release cannot wait for its members, or for the store of its backups.
+      if (step.isManual || ['check-members', 'test-backup'].includes(step.id))
+        skippable.push(number);
     }
   }
   const head = `#!/bin/sh\n# shellcheck disable=SC2016\n${comment(`${summary}\n\n${USAGE}`)}`;
@@ -96,7 +93,7 @@ export function formatScript(comparison: Comparison, input: Manifests): string {
 /** A release's warnings follow its new passwords, because one may ask for a copy of those. */
 function withWarnings(
   { releases, steps }: Procedure,
-  { findings, changes }: Comparison,
+  { findings }: Comparison,
   isFirst: boolean,
 ): Step[] {
   const toSteps = (isDue: (plan?: Plan) => boolean) =>
@@ -109,29 +106,8 @@ function withWarnings(
     ...toSteps((plan) => isFirst && plan === undefined),
     ...steps.slice(0, position),
     ...toSteps((plan) => releases.some(({ title }) => title === plan?.change.after.title)),
-    ...releases.flatMap((release) => listSourceSteps(release, changes)),
     ...steps.slice(position),
   ];
-}
-
-/** What `apply` does for the source of a migration, after it has looked at the source's objects. */
-function listSourceSteps(release: RenderedRelease, { plans }: Changes): Step[] {
-  const plan = plans.find(({ change }) => change.after.title === release.title);
-  if (plan === undefined && isMigrating(release))
-    return [
-      prerequisite(
-        "If the source's Services would also select the new pods, limit them to the old ones. " +
-          `See ${guide('move-a-running-redis/1-start-replication')}.`,
-      ),
-    ];
-  if (plan !== undefined && endsMigration(plan.change))
-    return [
-      prerequisite(
-        'If this replaces the NetworkPolicy of the source, keep a copy for the old pods. ' +
-          `See ${guide('move-a-running-redis/3-switch-the-services')}.`,
-      ),
-    ];
-  return [];
 }
 
 const indent = (lines: readonly string[]): string[] => lines.map((line) => line && `  ${line}`);

@@ -163,7 +163,7 @@ function formatProcedure(procedure: Procedure, report: Report): string {
 function formatSteps(procedure: Procedure): string {
   const { steps, releases } = procedure;
   const lines = steps.flatMap((step, index) => [
-    numberedStep(step.isManual ? `Up to you: ${step.text}` : step.text, index),
+    numberedStep(step, index),
     ...formatCommands(step, toPlace(procedure)).map((line) => INDENT + line),
   ]);
   const names = releases.map(({ name }) => name).join(', ');
@@ -172,13 +172,19 @@ function formatSteps(procedure: Procedure): string {
 
 /** What a plain apply leaves to do. */
 function formatLeftovers(procedure: Procedure): string {
+  const { namespace, title } = procedure.releases[0];
   const commands = procedure.steps
     .filter(({ id }) => id === 'delete-leftovers')
     .flatMap((step) => formatCommands(step, toPlace(procedure)));
-  const title = `After the rollout, delete what ${procedure.releases[0].title} no longer has:`;
-  return section(
-    title,
-    commands.map((line) => `  ${line}`),
+  const backups = procedure.steps
+    .filter(({ id }) => id === 'test-backup')
+    .flatMap(({ actions }) => actions)
+    .filter((action) => action.kind === 'backup')
+    .map(({ release }) => cliCommand(namespace, 'backup', 'create', release));
+  const indent = (line: string) => `  ${line}`;
+  return paragraphs(
+    section(`After the rollout, delete what ${title} no longer has:`, commands.map(indent)),
+    section('After the rollout, check that backups work:', backups.map(indent)),
   );
 }
 

@@ -8,7 +8,6 @@ import {
   DOUBLED,
   EMPTY_DIR,
   file,
-  flat,
   inClass,
   install,
   interrupt,
@@ -17,8 +16,9 @@ import {
   sized,
   sizes,
   succeed,
+  TUNED,
 } from '../../support/cli/apply';
-import { forbidden } from '../../support/cli/kubectl';
+import { failed, forbidden } from '../../support/cli/kubectl';
 
 test('names the PVCs that removed members leave behind', async () => {
   await install({ members: 5 });
@@ -129,6 +129,54 @@ test.each([{}, EMPTY_DIR])(
   },
 );
 
+describe.each([{}, EMPTY_DIR])(
+  'the preview of the way back to %j from a stuck move',
+  (previous) => {
+    const preview = async (settings: object) => [
+      (await succeed(settings, ['--dry-run', '--force'])).output ?? '',
+      (await run(['diff', file])).output ?? '',
+    ];
+    beforeEach(async () => {
+      cluster.add('StorageClass', 'broken');
+      await install(previous);
+      expect((await apply(inClass('broken'))).code).toBe(1);
+    });
+
+    test('counts no restart of a member that keeps running, and no pause', async () => {
+      const outputs = await preview(previous);
+      cluster.created.length = 0;
+      await succeed(previous);
+      expect(cluster.created).toHaveLength(1);
+      for (const output of outputs) {
+        expect(Number(/^Restarts: (\d*)/m.exec(output)?.[1])).toBeLessThanOrEqual(1);
+        expect(output).toMatch(/^Downtime: none/m);
+      }
+    });
+
+    test('does not list what apply has done to hold the rollout', async () => {
+      for (const output of await preview(previous))
+        expect(output).not.toMatch(/^ {2}- .*(updateStrategy|cdk8s-redis-ha\/)/m);
+    });
+
+    test.each([{}, TUNED])('has the same risk to the data as diff, with %j', async (edit) => {
+      const outputs = await preview({ ...previous, ...edit });
+      const [ofApply, ofDiff] = outputs.map((output) => /^Data: .*/m.exec(output)?.[0]);
+      expect(ofApply).toEqual(ofDiff ?? 'a line about the data');
+    });
+  },
+);
+
+test('a rollout that is still held after the last volume is a change', async () => {
+  await install();
+  sabotage.override = ({ line }) =>
+    /^apply(?!.*dry-run)/.test(line) && sizes().includes('2Gi') && failed('killed');
+  expect((await apply(DOUBLED)).code).toBe(1);
+  sabotage.override = undefined;
+  expect((await run(['diff', file])).output).toContain('OnDelete');
+  await succeed(DOUBLED);
+  expect(cluster.find('StatefulSet', 'redis').spec.updateStrategy.type).toBe('RollingUpdate');
+});
+
 test('one server keeps its larger PVC when an interrupted enlargement is undone', async () => {
   cluster.canExpand = true;
   await install({ members: 1 });
@@ -225,26 +273,6 @@ test('a move to the default class goes on after an interruption without a Statef
   await succeed();
   const classes = cluster.all('PersistentVolumeClaim').map(({ spec }) => spec.storageClassName);
   expect(classes).toEqual(['standard', 'standard', 'standard']);
-});
-
-test.each<[object, object]>([
-  [{}, DOUBLED],
-  [{}, inClass('fast')],
-  [{}, EMPTY_DIR],
-  [EMPTY_DIR, {}],
-  [{ members: 5, proxy: {} }, {}],
-  [SNAPSHOTS, CACHE],
-  [{}, { auth: { acl: {} } }],
-])('diff prints the steps that apply runs, from %j to %j', async (from, to) => {
-  cluster.add('StorageClass', 'fast');
-  await install(from);
-  const { output = '' } = await succeed(to, ['--dry-run', '--output=json']);
-  const [{ steps }] = JSON.parse(output);
-  const printed = flat((await run(['diff', file])).output);
-  const positions = steps.map((text: string) => printed.indexOf(flat(text)));
-  expect(positions).not.toContain(-1);
-  expect(positions).toEqual(positions.toSorted((a: number, b: number) => a - b));
-  expect(printed).not.toContain(` ${steps.length + 2}. `);
 });
 
 test('no pod leaves its emptyDir while a quota forbids its PVC, and the move goes on later', async () => {

@@ -2,7 +2,7 @@
 // test/e2e/steps.test.ts runs it on a cluster.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Chart } from 'cdk8s';
@@ -18,6 +18,8 @@ import {
   RedisStorage,
 } from '../../../lib';
 import { addWeb, synthesize } from '../../support/cli/apps';
+import { runWithStub } from '../../support/cli/script';
+import type { Manifest } from '../../support/manifests';
 
 const folder = mkdtempSync(join(tmpdir(), 'diff-script-'));
 const at = (name: string) => join(folder, name);
@@ -40,28 +42,8 @@ async function writeScriptFor(before: string, after: string): Promise<void> {
   writeFileSync(at('steps.sh'), output);
 }
 
-/** @param answers the branches of a `case` over kubectl's arguments */
-function runScript(shell: string, answers = '', ...steps: string[]) {
-  const kubectl = `#!/bin/sh\necho "$*" >> ${at('calls')}\ncase $* in ${answers} esac\n`;
-  writeFileSync(at('kubectl'), kubectl, { mode: 0o755 });
-  writeFileSync(at('calls'), '');
-  const env = { PATH: `${folder}:${process.env.PATH}` };
-  const [program, ...args] = [...shell.split(' '), 'steps.sh', ...steps];
-  const { status, stdout, stderr } = spawnSync(program, args, {
-    cwd: folder,
-    env,
-    encoding: 'utf8',
-    timeout: 8000,
-  });
-  const calls = readFileSync(at('calls'), 'utf8');
-  return {
-    status,
-    stdout,
-    stderr,
-    calls,
-    changes: calls.match(/\b(apply|delete|scale|patch|create) .*/g) ?? [],
-  };
-}
+const runScript = (shell: string, answers = '', ...steps: string[]) =>
+  runWithStub(readFileSync(at('steps.sh'), 'utf8'), shell, answers, steps);
 
 /** The steps that the script leaves to the user before it changes anything. */
 function readManualSteps(...done: string[]): string {
@@ -81,7 +63,7 @@ const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
 
 test.each<[Revision, Revision]>([
   [{}, { ...WITH_USER, ...inClass('fast') }],
-  [{ ...WITH_USER, members: 5 }, {}],
+  [{ ...WITH_USER, members: 5 }, { backup }],
   [
     { engine: Engine.redis('7.2'), backup },
     { auth: Auth.fromSecret('other'), masterName: 'x', backup },
@@ -95,7 +77,7 @@ test.each<[Revision, Revision]>([
 describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
   test('a login exists before its application moves to it, and no argument has its password', async () => {
     await writeScript({}, WITH_USER);
-    const { status, changes, calls } = runScript(shell, `*'create -f'*) cat > ${at('secret')} ;;`);
+    const { status, changes, calls, created } = runScript(shell);
     expect([status, ...changes]).toEqual([
       0,
       'create -f -',
@@ -103,7 +85,7 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
       expect.stringContaining('-l !cdk8s-redis-ha/release'),
       expect.stringContaining('delete configmap'),
     ]);
-    const password = JSON.parse(readFileSync(at('secret'), 'utf8')).data['a-password'];
+    const password = (created[0] as Manifest<'Secret'>).data['a-password'];
     expect(atob(password)).toMatch(/^[0-9a-f]{48}$/);
     expect(calls).not.toContain(password);
   });
@@ -165,15 +147,29 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
     expect(changes.filter((line) => /^delete (pvc|pod)/.test(line))).toEqual([]);
   }, 30_000);
 
+  test('an account that may not list classes replaces only the PVCs from before the move', async () => {
+    await writeScript(inClass('fast'), {});
+    // An interrupted run has moved redis-2 already.
+    const answers = `*storageclasses*) exit 1 ;;
+      *observedGeneration*) printf 1/a ;; *generation*) printf 1 ;; *pod/*Ready*) printf True/a ;;
+      *pvc/data-redis-2*creationTimestamp*) printf 'StatefulSet PersistentVolumeClaim' ;;
+      *creationTimestamp*) printf 'PersistentVolumeClaim StatefulSet' ;;
+      *pvc/*storageClassName*) printf 'some rest' ;; *storageClassName*) printf ' rest' ;;
+      *ROLE) echo slave ;;`;
+    const { status, changes } = runScript(shell, answers);
+    const deleted = changes.join().match(/(?<=delete pvc )\S+/g);
+    expect([status, deleted]).toEqual([0, ['data-redis-0', 'data-redis-1']]);
+  });
+
   test('text from the manifests stays text', async () => {
-    rmSync(at('hostile'), { force: true });
     const annotations = { note: "a'\ntouch hostile\n$(touch hostile) `touch hostile`" };
     await writeScript(
       {},
       { storage: RedisStorage.persistentVolumeClaim({ size: '8Gi', annotations }) },
     );
-    expect(runScript(shell).calls).toContain('touch hostile');
-    expect(() => readFileSync(at('hostile'))).toThrow();
+    const { calls, folder: workingFolder } = runScript(shell);
+    expect(calls).toContain('touch hostile');
+    expect(readdirSync(workingFolder)).not.toContain('hostile');
   });
 });
 
@@ -193,6 +189,16 @@ test("a migration waits until the user has seen to the source's Services and pol
   expect(readManualSteps()).toContain('Services');
   await writeScriptFor(renderAll({ redis: { migration } }), renderAll({ redis: {} }));
   expect(readManualSteps()).toContain('NetworkPolicy');
+});
+
+test('from two files, only a new store gets a PVC and a first backup', async () => {
+  const listCreations = async (from: Revision, to: Revision) => {
+    await writeScript(from, to);
+    const { changes } = runScript('sh', `*'get job/'*) printf Complete ;;`);
+    return changes.join().match(/(?<=create )\S+/g);
+  };
+  expect(await listCreations({}, { backup })).toEqual(['-f', 'job']);
+  expect(await listCreations({ backup }, { backup, redisConfig: { hz: 20 } })).toBeNull();
 });
 
 test('a shard whose drain has not finished is not deleted', async () => {

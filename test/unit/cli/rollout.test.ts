@@ -1,8 +1,8 @@
 // In a move from emptyDirs to PVCs, both old servers restarted before the new member had a copy.
 // `apply` took them for pods that had never started, deleted them, and all data was lost.
 
+import type { Context } from '../../../cli/operations/apply/context';
 import { watchRollout } from '../../../cli/operations/apply/rollout';
-import type { Context } from '../../../cli/operations/apply/task';
 import { listReleases } from '../../../cli/release';
 import { render } from '../../support';
 

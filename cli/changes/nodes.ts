@@ -1,23 +1,24 @@
 // Predicts whether the scheduler finds a node for each member.
 
 import type { Taint, Toleration } from 'kubernetes-types/core/v1';
-import { CommandError } from '../../errors';
+import { CommandError } from '../errors';
 import {
   findCondition,
   ignoreFailure,
+  type Kubectl,
   type Node,
   objectNames,
   type PodSpec,
   selects,
-} from '../../kube';
-import { counted } from '../../units';
-import type { Context } from './task';
+} from '../kube';
+import type { RenderedRelease } from '../release';
+import { counted } from '../units';
 
 const SHARING_FIX = 'let members share a node with placement.antiAffinity: PREFERRED';
 const FORCE_FIX = 'use --force if an autoscaler adds nodes';
 
 /** Checks that there are enough nodes for the members' placement. */
-export async function checkNodes({ kubectl, release }: Context): Promise<void> {
+export async function checkNodes(kubectl: Kubectl, release: RenderedRelease): Promise<void> {
   const nodes = await kubectl.list('nodes').catch(ignoreFailure('forbidden'));
   if (nodes === undefined) return;
   const { name, members, pod, antiAffinityKey } = release;
