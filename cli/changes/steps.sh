@@ -297,11 +297,11 @@ apply_manifests() {
   kubectl apply "$@"
 }
 
-# is_refused FLAG...: whether `apply_manifests` would change an immutable field.
+# is_refused KIND RELEASE FLAG...: whether `apply_manifests` would change an immutable field of such
+# an object. kubectl says `The Job "redis-verify" is invalid`, or `Job.batch` if several objects are.
 is_refused() {
+  refusal="$1(\.[a-z]+)? \"$2(-[a-z0-9-]+)?\" is invalid"
+  shift 2
   if is_server_side "$@"; then set -- "$@" --server-side --force-conflicts; fi
-  case $(kubectl apply "$@" --dry-run=server 2>&1) in
-    *' is invalid'*) return 0 ;;
-    *) return 1 ;;
-  esac
+  kubectl apply "$@" --dry-run=server 2>&1 | grep -E "$refusal" > /dev/null
 }

@@ -239,14 +239,14 @@ const CHANGE = {
       'completed, remove the `restore` or `copy` setting instead.',
     title: 'Deleting the Job',
     needs: ['delete jobs.batch'],
-    onlyIf: 'apply-is-refused',
+    recreates: 'Job',
     actions: ({ jobs }) => deleteActions(jobs),
   },
   'delete-services': {
     text: 'Delete the Service. Applying recreates it, with a new address.',
     title: 'Deleting the Service',
     needs: ['delete services'],
-    onlyIf: 'apply-is-refused',
+    recreates: 'Service',
     actions: ({ services }) => deleteActions(services),
   },
   'orphan-pods': {
@@ -254,7 +254,7 @@ const CHANGE = {
     title: 'Deleting the StatefulSet, keeping its pods',
     needs: ['delete statefulsets.apps', 'create statefulsets.apps'],
     isDue: ({ mustRecreate }) => mustRecreate,
-    onlyIf: 'apply-is-refused',
+    recreates: 'StatefulSet',
     actions: ({ group }) => deleteActions(['statefulset', group], '--cascade=orphan'),
   },
   apply: {

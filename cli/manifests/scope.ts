@@ -83,12 +83,12 @@ export function formatKubectlApply(
 
 /** Calls a function of changes/steps.sh with the flags with which kubectl reads a scope. */
 export const formatScopeCall = (
-  name: string,
+  words: readonly string[],
   scope: Scope,
   releaseNamespace: string | undefined,
 ): string =>
   commandLine(
-    name,
+    ...words,
     ...targetFlags(findNamespace(scope, releaseNamespace)),
     ...listSourceFlags(scope),
   );

@@ -130,5 +130,7 @@ export interface StepType<Input, Subject = Input> {
   /** Whether it makes the release take over from the source of its migration. */
   readonly endsMigration?: boolean;
   /** What a script checks first, for a step that would do harm if it ran again. */
-  readonly onlyIf?: 'at-rest' | 'not-applied' | 'apply-is-refused' | 'pods-are-outdated';
+  readonly onlyIf?: 'at-rest' | 'not-applied' | 'pods-are-outdated';
+  /** The kind that it deletes for the apply to recreate. A script checks that this is still needed. */
+  readonly recreates?: 'Job' | 'Service' | 'StatefulSet';
 }

@@ -82,8 +82,7 @@ export async function makeMaster(
   if (problem) throw new CommandError(`${problem}; run this command again`);
 }
 
-const connectTo = ({ kubectl }: Context, pod: string) =>
-  new Member(kubectl, pod, { seconds: 10 });
+const connectTo = ({ kubectl }: Context, pod: string) => new Member(kubectl, pod, { seconds: 10 });
 
 /** Whether one of the release's members is a master. This works without a StatefulSet. */
 export async function hasMaster(context: Context): Promise<boolean> {

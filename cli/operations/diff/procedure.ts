@@ -43,14 +43,14 @@ export function toPlace(
         .filter(({ objects }) => objects.some((object) => action.objects.includes(object)))
         .map(
           ({ path, home }) =>
-            `(${formatScopeCall('apply_manifests', scopeOfOthers(path), home?.namespace)})`,
+            `(${formatScopeCall(['apply_manifests'], scopeOfOthers(path), home?.namespace)})`,
         );
     if (scope === undefined) return [];
     const isServerSide = action.serverSide || scope.manifests.some(needsServerSideApply);
     if (isServerSide) return [formatKubectlApply(scope, namespace, SERVER_SIDE)];
     return [
       isScript
-        ? formatScopeCall('apply_manifests', scope, namespace)
+        ? formatScopeCall(['apply_manifests'], scope, namespace)
         : formatKubectlApply(scope, namespace),
     ];
   }

@@ -130,14 +130,17 @@ function formatStep(step: Step, number: number, procedure: Procedure): string {
 }
 
 /** Empty for a step that can always run again. */
-function formatCondition({ onlyIf }: Step, { releases: [release], scope }: Procedure): string[] {
-  const { namespace, group, groups, members, statefulSet } = release;
+function formatCondition(
+  { onlyIf, recreates }: Step,
+  { releases: [release], scope }: Procedure,
+): string[] {
+  const { name, namespace, group, groups, members, statefulSet } = release;
   const names = groups.map((each) => each.group);
+  if (recreates && scope)
+    return [formatScopeCall(['is_refused', recreates, name], scope, namespace)];
   switch (onlyIf) {
     case undefined:
       return [];
-    case 'apply-is-refused':
-      return scope ? [formatScopeCall('is_refused', scope, namespace)] : [];
     case 'not-applied': {
       const descriptor = statefulSet.spec.template.metadata.annotations?.[DESCRIPTOR_ANNOTATION];
       return [commandLine('is_not_applied', group, descriptor ?? '', String(members))];

@@ -132,10 +132,22 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
 
   test('objects from a server-side apply are tried and applied on the server', async () => {
     await writeScript(WITH_USER, { storage: RedisStorage.emptyDir() });
-    const answers = `*managedFields*) printf kubectl ;; *--server-side*--dry-run*) echo 'x is invalid' ;;`;
+    const answers = `*managedFields*) printf kubectl ;; *--server-side*--dry-run*) echo 'The StatefulSet "redis" is invalid: spec' ;;`;
     const { changes } = runScript(shell, answers, '1');
     expect(changes).toContainEqual(expect.stringContaining('--cascade=orphan'));
     expect(changes.filter((line) => /^apply (?!.*--server-side)/.test(line))).toEqual([]);
+  });
+
+  // The forms of checkErr in k8s.io/kubectl, pkg/cmd/util/helpers.go, for one and for several objects.
+  test.each([
+    ['The StatefulSet "redis" is invalid: spec: Forbidden', true],
+    ['Error from server (Invalid): error when patching: StatefulSet.apps "redis" is invalid', true],
+    ['The Deployment "redis-ui" is invalid: spec.replicas', false],
+    ['The StatefulSet "postgres" is invalid: spec: Forbidden', false],
+  ])('only its own refusal recreates the StatefulSet: %s', async (refusal, isRecreated) => {
+    await writeScript({}, { storage: RedisStorage.emptyDir() });
+    const { calls } = runScript(shell, `*--dry-run*) echo '${refusal}' >&2; exit 1 ;;`, '1');
+    expect(calls.includes('--cascade=orphan')).toBe(isRecreated);
   });
 
   test('a stale count of ready members deletes no volume', async () => {
