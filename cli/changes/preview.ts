@@ -3,12 +3,15 @@
 import { type KubeObject, objectTitle } from '../kube';
 import { withPrefix } from '../layout';
 import { withoutDuplicates } from '../lists';
+import { printable } from '../untrusted-text';
 import type { Detail } from './differences';
 import { type Changes, type MatchedRow, type Plan, rowVerdict } from './plan';
 import type { Step } from './steps';
 import { describeCost, type Finding, formatHeadline, listFindings, listTexts } from './verdict';
 
-export const item = (prefix: string, text: string) => withPrefix(prefix, text, 80);
+/** The text may quote a file or an object on the cluster. */
+export const item = (prefix: string, text: string) =>
+  withPrefix(prefix, text.split('\n').map(printable).join('\n'), 80);
 
 export const describeStep = ({ text, isManual }: Step) => (isManual ? `Up to you: ${text}` : text);
 

@@ -452,6 +452,15 @@ test.each<[string, object, object?]>([
   },
 );
 
+test('a value in the manifests cannot control the terminal', async () => {
+  const objects = readObjects(plain);
+  ofKind(objects, 'Service')[0].metadata.annotations = { note: '\u001b[2Jgone' };
+  const edited = written(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+  const { output } = await run(['diff', plain, edited]);
+  expect(output).toContain('gone');
+  expect(output).not.toContain('\u001b');
+});
+
 describe('with the cluster', () => {
   /** Stands in for kubectl on a cluster with these objects. An error is a kubectl that fails. */
   function cluster(items: Fixture[], answers: { readonly [words: string]: string | Error } = {}) {
