@@ -30,7 +30,7 @@ the StatefulSet. Takes the chart's context.
   "maxmemory" .memory.maxmemory
   "policy" .maxmemoryPolicy
   "hasBackups" (not (empty .backup))
-  "retention" (empty .backup | ternary 0 ((.backup).retention | default 14))
+  "retention" ((.backup).retention | default 0)
   "room" (sub .memory.maxmemory .memory.backlog)
   "size" (include "redisha.bytes" $claim.size | int64)
   "volume" (pick $claim "storageClassName" "accessModes")

@@ -18,6 +18,8 @@ export interface Archiver {
   readonly env: k8s.EnvVar[];
 }
 
+export const DEFAULT_RETENTION = 14;
+
 /**
  * Builds the backup CronJob.
  *
@@ -86,7 +88,7 @@ function backupFiles(
 /** The environment variables of upload.sh. */
 function uploadEnv(
   { group }: JobSettings,
-  { retention = 14, acceptFewerKeys, pushgateway }: BackupProps,
+  { retention = DEFAULT_RETENTION, acceptFewerKeys, pushgateway }: BackupProps,
   archiver: Archiver | undefined,
 ): k8s.EnvVar[] {
   const env = [

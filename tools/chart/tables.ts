@@ -2,6 +2,7 @@
 
 import { inYaml, spellings } from '../../cli/release-file/notation';
 import { AclAccess, ClientAuthentication, Engine, RedisModule } from '../../lib';
+import { DEFAULT_RETENTION } from '../../lib/backup/backup';
 import * as core from '../../lib/core';
 import { UNITS } from '../../lib/core/checks/limits';
 import { PLAIN_TYPES } from '../../lib/core/checks/plain-types';
@@ -234,6 +235,7 @@ export const describeFacts = () => ({
     maxConnections: proxy.MAX_CONNECTIONS,
     keepaliveSeconds: DEFAULT_KEEPALIVE_SECONDS,
   },
+  backupRetention: DEFAULT_RETENTION,
   fixedFiles: [...SHARED_SCRIPTS, ...FIXED_FILES],
   scriptName: toPattern(core.SCRIPT_NAME),
   startScripts: START_SCRIPTS,

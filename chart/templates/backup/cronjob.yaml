@@ -79,7 +79,7 @@ spec:
                 {{- else }}
                 - { name: STORE, value: /store }
                 {{- end }}
-                - { name: RETENTION, value: "{{ .backup.retention | default 14 | int }}" }
+                - { name: RETENTION, value: "{{ .backup.retention | int }}" }
                 - name: NAMESPACE
                   valueFrom:
                     fieldRef: { apiVersion: v1, fieldPath: metadata.namespace }

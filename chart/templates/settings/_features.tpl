@@ -201,6 +201,7 @@
     {{- $_ := set . "provider" (ternary "GCS" "Other" $isGoogle) }}
   {{- end }}
   {{- include "redisha.checkBackupModules" $.settings }}
+  {{- $_ := set $backup "retention" ($backup.retention | default $.facts.backupRetention) }}
   {{- $_ := set $backup "deadlineSeconds" (add 1800 (mul 120 (div $.settings.memory.limit 1073741824))) }}
 {{- end }}
 {{- dict "backup" $backup | toJson }}
