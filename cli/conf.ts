@@ -2,6 +2,8 @@
 
 import { parseRedisSize } from '../lib/internal';
 
+const DEFAULT_DATABASES = 16;
+
 /** Directives whose lines add up, such as `save 900 1`. For any other, the last line wins. */
 const CUMULATIVE_DIRECTIVE = /^(loadmodule |rename-command |save ["']?\d)/;
 
@@ -64,6 +66,10 @@ export class Conf {
   number(...names: string[]): number | undefined {
     const size = parseRedisSize(this.value(...names) ?? '');
     return size === undefined ? undefined : Number(size);
+  }
+
+  get databases(): number {
+    return this.number('databases') ?? DEFAULT_DATABASES;
   }
 
   /** `save 900 1` turns snapshots on, and `save ""` turns them off. */

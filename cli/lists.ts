@@ -5,7 +5,10 @@ export function withoutDuplicates<T>(elements: readonly T[]): T[] {
   return uniqBy(elements, (element) => JSON.stringify(element));
 }
 
-/** Maps a few items at a time, because hundreds of kubectl processes would exhaust the memory. */
+/**
+ * For work that runs commands in pods, or dry runs: hundreds of kubectl processes would exhaust the
+ * memory. `Kubectl` bounds only its queries.
+ */
 export function mapFewAtATime<T, R>(
   items: readonly T[],
   work: (item: T) => Promise<R>,

@@ -9,45 +9,28 @@ import {
   type Kubectl,
   type KubeObject,
   objectNames,
-  type Pod,
-  type StatefulSet,
 } from '../kube';
 import { type RenderedRelease, requestedSize } from '../release';
 import type { Change, GroupState } from '../topology';
-import type { GroupOnCluster } from './group-state';
+import type { GroupOnCluster } from './group';
 import { checkNodes } from './nodes';
 import { type Changes, splitByGroup } from './plan';
 import type { Step } from './steps';
 import { isDefaultClass } from './volume-moves';
 
-/** One replica group (a StatefulSet, such as a shard), in the file and on the cluster. */
-export interface Group {
-  readonly release: RenderedRelease;
-  /** The StatefulSet on the cluster. */
-  readonly set?: StatefulSet;
+/** A group with what the comparison has found for it. */
+export interface Group extends GroupOnCluster {
   /** Undefined if the group is new. */
   readonly change?: Change;
-  readonly pods: readonly Pod[];
-  /** The existing PVCs of the members that remain after the apply. */
-  readonly claims: readonly Claim[];
   readonly state: GroupState;
 }
 
-export function toGroup(
-  { release, set, objects }: GroupOnCluster,
-  { plans, live }: Changes,
-): Group {
-  const groupChanges = plans.flatMap((plan) => splitByGroup(plan.change));
-  return {
-    release,
-    set,
-    change: groupChanges.find(
-      ({ after }) => after.title === release.title && after.group === release.group,
-    ),
-    pods: release.filterPods(objects),
-    claims: release.filterClaims(objects).filter((claim) => release.usesClaim(claim)),
-    state: live?.get(release.title)?.groups?.get(release.group) as GroupState,
-  };
+export function toGroup(group: GroupOnCluster, { plans, live }: Changes): Group {
+  const { title, group: name } = group.release;
+  const change = plans
+    .flatMap((plan) => splitByGroup(plan.change))
+    .find(({ after }) => after.title === title && after.group === name);
+  return { ...group, change, state: live?.get(title)?.groups?.get(name) as GroupState };
 }
 
 /**

@@ -1,6 +1,7 @@
 // Reads the objects that are on the cluster, and what an apply would make of them.
 
 import { isDeepStrictEqual } from 'node:util';
+import { mapAsync } from 'es-toolkit/array';
 import { guide } from '../command-lines';
 import { NeedsAttentionError } from '../errors';
 import {
@@ -18,7 +19,6 @@ import {
   subtractObjects,
   writeManifests,
 } from '../kube';
-import { mapFewAtATime } from '../lists';
 import { checkKeptConfigMaps } from '../manifests';
 import { listSupportedKinds, releaseSelector } from '../release';
 import { differences } from './differences';
@@ -68,7 +68,7 @@ export async function listOfReleases(
     firstStatefulSets(manifests),
     ({ metadata }) => metadata.namespace,
   );
-  const lists = await mapFewAtATime([...byNamespace], ([namespace, sets]) => {
+  const lists = await mapAsync([...byNamespace], ([namespace, sets]) => {
     const selector = releaseSelector(...sets.map((set) => String(releaseName(set))));
     return kubectl.in(namespace).list(kinds, selector, ...flags);
   });

@@ -19,19 +19,10 @@ import {
 } from '../kube';
 import { claimName, Member, RenderedRelease, requestedBytes, requestedSize } from '../release';
 import type { GroupState } from '../topology';
+import type { GroupOnCluster } from './group';
 import { immutableChanges } from './immutable';
 import { resizeArguments } from './steps';
 import { listMovingMembers, mayMove, readDefaultClass } from './volume-moves';
-
-/** What is on the cluster for one replica group of a file. */
-export interface GroupOnCluster {
-  /** The group as defined in the file. */
-  readonly release: RenderedRelease;
-  /** Undefined before the first install, or if a run was interrupted while recreating it. */
-  readonly set?: StatefulSet;
-  /** Includes the pods and PVCs of the release, and may include other objects. */
-  readonly objects: readonly KubeObject[];
-}
 
 /**
  * @param newSet the StatefulSet after a dry run
@@ -43,10 +34,8 @@ export async function readGroupState(
   newSet: StatefulSet,
   installed: readonly KubeObject[],
 ): Promise<GroupState> {
-  const { release, set, objects } = group;
-  const pods = release.filterPods(objects);
-  const claims = release.filterClaims(objects).filter((claim) => release.usesClaim(claim));
-  const volumes = { release, set, newSet, pods, claims };
+  const { release, set, objects, pods, claims } = group;
+  const volumes = { ...group, newSet };
   const moving = mayMove(volumes)
     ? listMovingMembers(volumes, await readDefaultClass(kubectl))
     : [];

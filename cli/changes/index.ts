@@ -6,7 +6,7 @@ export { type Client, findReconnected, findUnfinished } from './client-steps';
 export * from './commands';
 export * from './crds';
 export * from './dry-run';
-export type { GroupOnCluster } from './group-state';
+export * from './group';
 export * from './peers';
 export * from './plan';
 export { listGeneratedKeys } from './predicates';

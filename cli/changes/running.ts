@@ -3,7 +3,7 @@
 // And if an upgrade from Redis 7 to 8 is stuck at its first pod, going back to 7 would look like a
 // downgrade, although only Redis 7 has ever served the data.
 
-import { filterAsync } from 'es-toolkit/array';
+import { filterAsync, mapAsync } from 'es-toolkit/array';
 import { guide } from '../command-lines';
 import { NeedsAttentionError } from '../errors';
 import {
@@ -39,7 +39,8 @@ import {
 import { type Change, type GroupState, type LiveState, selectTopology } from '../topology';
 import { printable } from '../untrusted-text';
 import type { Effect } from './effects';
-import { type GroupOnCluster, readGroupState } from './group-state';
+import type { GroupOnCluster } from './group';
+import { readGroupState } from './group-state';
 import { losesRoom } from './memory';
 import { type Changes, compare, mergePlans, type Plan, planChange, splitByGroup } from './plan';
 import { missingSecrets } from './predicates';
@@ -54,9 +55,7 @@ export async function compareWithRunning(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Promise<Changes> {
-  const setsByGroup = await mapFewAtATime(groups, (group) =>
-    reconstructSets(kubectl, group, after),
-  );
+  const setsByGroup = await mapAsync(groups, (group) => reconstructSets(kubectl, group, after));
   const comparisons = compareEachRevision(setsByGroup, before, after);
   for (const { change } of comparisons.flatMap(({ plans }) => plans)) checkHasSettings(change);
   // Only one comparison can be shown, so choose the one with the most changes.
@@ -156,11 +155,10 @@ async function planForAllRevisions(
 
 /** Reports the pods at which an earlier update is stuck, and what this apply changes in them. */
 function repairEffects(
-  { release, set, objects }: GroupOnCluster,
+  { release, set, pods }: GroupOnCluster,
   before: readonly KubeObject[],
   after: readonly KubeObject[],
 ): Effect[] {
-  const pods = release.filterPods(objects);
   const stuck = pods.filter((pod) => !isReady(pod) && hasNewestRevision(pod, set));
   if (!isUpdating(set, pods) || stuck.length === 0) return [];
   const title = `repaired: ${objectNames(stuck)}, where an earlier update is stuck`;
@@ -211,13 +209,12 @@ async function reconstructSets(
   installed: GroupOnCluster,
   after: readonly KubeObject[],
 ): Promise<StatefulSet[]> {
-  const { release, set, objects } = installed;
-  const pods = release.filterPods(objects);
+  const { release, set, pods } = installed;
   // If the cluster has no StatefulSet, the result of the dry run stands in for it.
   const base = set ?? findDryRunResult(release, after);
   const claimTemplates = runningClaimTemplates(installed, base);
   const replicas = set?.spec.replicas ?? Math.max(pods.length, release.members);
-  const templates = await readRunningTemplates(kubectl.in(release.namespace), installed, pods);
+  const templates = await readRunningTemplates(kubectl.in(release.namespace), installed);
   return templates.map((template) => {
     // A pod that defines the volume `data` itself uses an emptyDir, whatever the StatefulSet says.
     const volumeClaimTemplates = hasEmptyDir(template.spec) ? undefined : claimTemplates;
@@ -234,9 +231,11 @@ function findDryRunResult(release: RenderedRelease, after: readonly KubeObject[]
  * The PVC templates, with the size of the smallest PVC, so that an unfinished expansion shows. If
  * the template says 2Gi but one PVC still has 1Gi, the result says 1Gi.
  */
-function runningClaimTemplates({ release, set, objects }: GroupOnCluster, base: StatefulSet) {
+function runningClaimTemplates(
+  { release, set, objects, claims: usedClaims }: GroupOnCluster,
+  base: StatefulSet,
+) {
   const claims = release.filterClaims(objects);
-  const usedClaims = claims.filter((claim) => release.usesClaim(claim));
   // If the StatefulSet is gone and the new manifests have no PVC template, only the PVCs show that
   // there was one.
   const canInfer = set === undefined && claims.length > 0;
@@ -253,8 +252,7 @@ function runningClaimTemplates({ release, set, objects }: GroupOnCluster, base: 
 /** The pod template of each running revision. If none is found, that of the StatefulSet. */
 async function readRunningTemplates(
   kubectl: Kubectl,
-  { release, set }: GroupOnCluster,
-  pods: readonly Pod[],
+  { release, set, pods }: GroupOnCluster,
 ): Promise<PodTemplate[]> {
   const names = runningRevisionNames(pods, set);
   const latestTemplates = set ? [set.spec.template] : [];

@@ -41,6 +41,13 @@ export function prerequisite(text: string): Step {
 export const isPrerequisite = ({ isManual, phase }: Step): boolean =>
   isManual === true && phase === 'prepare';
 
+/** The actions of one kind, in their order. */
+export function listActions<Kind extends Action['kind']>(steps: readonly Step[], kind: Kind) {
+  return steps
+    .flatMap(({ actions }) => actions)
+    .filter((action): action is Extract<Action, { kind: Kind }> => action.kind === kind);
+}
+
 export const deleteActions = (references: readonly string[], ...flags: string[]): Action[] =>
   references.length === 0
     ? []
@@ -386,9 +393,7 @@ export function withMissingKeys(
   missing: readonly SecretKey[],
   needs?: readonly string[],
 ): Step[] {
-  const planned = steps
-    .flatMap(({ actions }) => actions)
-    .filter((action) => action.kind === 'password');
+  const planned = listActions(steps, 'password');
   const actions = missing.map(
     (key): PasswordAction =>
       planned.find((action) => isSameKey(action.key, key)) ?? { kind: 'password', key },

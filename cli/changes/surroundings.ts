@@ -13,7 +13,7 @@ import {
   copyPolicyStep,
   readServiceSteps,
 } from './source-steps';
-import type { Step } from './steps';
+import { listActions, type Step } from './steps';
 import { endsMigration } from './subject';
 
 export interface Surroundings {
@@ -77,6 +77,4 @@ export function listSurroundingSteps({ release, plan, others }: Surroundings): S
 }
 
 export const listCreatedObjects = (steps: readonly Step[]): KubeObject[] =>
-  steps
-    .flatMap(({ actions }) => actions)
-    .flatMap((action) => (action.kind === 'create' ? action.object : []));
+  listActions(steps, 'create').map(({ object }) => object);

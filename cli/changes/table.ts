@@ -68,9 +68,6 @@ import type { StepId } from './steps';
 
 const MEMORY_PROPS = ['maxmemory', 'development', 'resources.redis.{memoryLimit,memoryRequest}'];
 
-const DEFAULT_DATABASES = 16;
-
-const databaseCount = ({ conf }: RenderedRelease) => conf.number('databases') ?? DEFAULT_DATABASES;
 const hasRestore = (release: RenderedRelease) => release.hasService(`${release.name}-restore`);
 const changesPersistence = (change: Change) => differs(change, ({ conf }) => conf.persistence);
 
@@ -479,8 +476,8 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
     props: ['redisConfig'],
     steps: ['empty-databases', 'drop-history'],
     reason: 'A server cannot load data for a database that no longer exists.',
-    when: ({ before, after }) => databaseCount(after) < databaseCount(before),
-    describe: ({ before, after }) => `${databaseCount(before)} -> ${databaseCount(after)}`,
+    when: ({ before, after }) => after.conf.databases < before.conf.databases,
+    describe: ({ before, after }) => `${before.conf.databases} -> ${after.conf.databases}`,
   },
   {
     id: 'more-databases',
@@ -491,7 +488,7 @@ const sharedRows = ({ dataTransfer, conversion }: Topology): Row<StepId>[] => [
       'A replica that still has the old setting puts writes for an added database into the wrong ' +
       'database. Without an append-only file, it keeps that wrong data after its pod is replaced.',
     when: (change) =>
-      skipsFullSync(change) && databaseCount(change.after) > databaseCount(change.before),
+      skipsFullSync(change) && change.after.conf.databases > change.before.conf.databases,
   },
   {
     id: 'disable-command',

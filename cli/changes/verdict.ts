@@ -16,6 +16,7 @@ import { counted } from '../units';
 import { listLosses } from './losses';
 import { hasStep, type Plan, restartsAll, splitByGroup, updatesClients } from './plan';
 import { needsNewVolumes, requiresAllReplicas } from './predicates';
+import { listActions } from './steps';
 import { startsEmpty, stopsAll } from './table';
 
 /** The advice for each kind of finding, worst first. */
@@ -118,10 +119,9 @@ function countRestarts(
   // A change that is refused has no steps that would name its volumes.
   const replacesAll = replacesPods(group) || (plan.steps.length === 0 && needsNewVolumes(group));
   const rolled = replacesAll ? Math.min(before.members, after.members) : 0;
-  const replaced = plan.steps
-    .flatMap(({ actions }) => actions)
-    .filter((action) => action.kind === 'replace-volumes')
-    .find((action) => action.group === after.group)?.volumes;
+  const replaced = listActions(plan.steps, 'replace-volumes').find(
+    (action) => action.group === after.group,
+  )?.volumes;
   if (replaced === undefined) return { members: rolled, handovers: rolled };
   const members = Math.max(rolled, replaced.length);
   // Pods on an emptyDir are replaced in their order, so the master may have to move twice.

@@ -15,6 +15,7 @@ import {
 } from '../kube';
 import { claimName, hasEmptyDir, RenderedRelease, requestedBytes } from '../release';
 import { isMigrating, type MemberVolume, selectTopology } from '../topology';
+import type { GroupOnCluster } from './group';
 import { needsNewVolumes } from './predicates';
 
 /**
@@ -26,15 +27,9 @@ export const MOVE_ANNOTATION = 'cdk8s-redis-ha/moving-volumes';
 /** On a StatefulSet, while `apply` holds its rollout with the strategy `OnDelete`. */
 export const HOLD_ANNOTATION = 'cdk8s-redis-ha/rollout-held';
 
-/** One replica group, in the file and on the cluster. */
-interface Group {
-  readonly release: RenderedRelease;
-  readonly set?: StatefulSet;
+interface Group extends GroupOnCluster {
   /** The StatefulSet after the apply. */
   readonly newSet: StatefulSet;
-  readonly pods: readonly Pod[];
-  /** The existing PVCs of the members that remain after the apply. */
-  readonly claims: readonly Claim[];
 }
 
 export const isDefaultClass = ({ metadata }: KubeObject): boolean =>

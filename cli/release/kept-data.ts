@@ -10,7 +10,6 @@ import { type RenderedRelease, toEngine } from './rendered-release';
 export const DATA_ANNOTATION = 'cdk8s-redis-ha/data-settings';
 
 /** How many databases a server has if redis.conf does not say. */
-const DEFAULT_DATABASES = '16';
 
 /** The settings that decide whether a server can load existing files. */
 export interface DataSettings {
@@ -27,7 +26,7 @@ export function readDataSettings({ engine, conf, pod }: RenderedRelease): DataSe
     maxmemory: conf.number('maxmemory') ?? 0,
     fixed: {
       persistence: conf.persistence,
-      databases: conf.value('databases') ?? DEFAULT_DATABASES,
+      databases: String(conf.databases),
       modules: conf.values('loadmodule').join(', '),
       'disabled commands': conf.values('rename-command').join(', '),
       'user ID': String(pod.securityContext?.runAsUser ?? ''),

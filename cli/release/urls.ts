@@ -1,6 +1,7 @@
 // Kubernetes inserts a password into REDIS_URL without encoding it. With a `/`, Node.js then throws
 // an error that prints the password, and after an `@` or a `#`, a part of it becomes the host.
 
+import { mapAsync } from 'es-toolkit/array';
 import {
   allContainers,
   filterKind,
@@ -9,7 +10,6 @@ import {
   type KubeObject,
   qualifiedTitle,
 } from '../kube';
-import { mapFewAtATime } from '../lists';
 import { printable } from '../untrusted-text';
 import type { SecretKey } from './rendered-release';
 import { readSecretIfAllowed, secretValue } from './secrets';
@@ -93,7 +93,7 @@ export async function readBrokenUrls(
 ): Promise<string[]> {
   const readValue = async ({ namespace, secret, key }: UrlPassword) =>
     secretValue(await readSecretIfAllowed(kubectl.in(namespace), secret), key);
-  const sentences = await mapFewAtATime(groupByPassword(workloads), async (password) =>
+  const sentences = await mapAsync(groupByPassword(workloads), async (password) =>
     describeBreak(password, findDeclaredValue(password, objects) ?? (await readValue(password))),
   );
   return sentences.flat();

@@ -10,6 +10,7 @@ import {
   type Plan,
   readInstalled,
   toGroup,
+  toGroupOnCluster,
 } from '../../changes';
 import { NeedsAttentionError } from '../../errors';
 import {
@@ -59,11 +60,9 @@ export async function observeRelease(
     );
 
   const after = hasNamespace ? await dryRun(kubectl, before, manifests) : manifests;
-  const installed = release.groups.map((groupRelease) => ({
-    release: groupRelease,
-    set: findByName(sets, groupRelease.group),
-    objects: running,
-  }));
+  const installed = release.groups.map((group) =>
+    toGroupOnCluster(group, findByName(sets, group.group), running),
+  );
   const changes = await compareWithRunning(kubectl, installed, before, after);
   const plan = changes.plans.at(0);
   const groups = installed.map((group) => toGroup(group, changes));

@@ -9,6 +9,7 @@ import {
   formatNotes,
   formatObstacles,
   isPrerequisite,
+  listActions,
   listFindings,
   numberedStep,
   type Plan,
@@ -200,7 +201,7 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
 function withAdvice(error: unknown, { steps }: ApplyPlan, wayBack: string): unknown {
   if (!(error instanceof CommandError) || error instanceof BrokenBackupsError) return error;
   // An unfinished move leaves a release that does not heal by itself.
-  const isMove = steps.some(({ actions }) => actions.at(0)?.kind === 'replace-volumes');
+  const isMove = listActions(steps, 'replace-volumes').length > 0;
   if (!isMove && !(error instanceof StuckError)) return error;
   return new CommandError(
     `${error.message}\nOnce the cause is fixed, you can run this command again.\n${wayBack}`,

@@ -1,7 +1,7 @@
 // Checks the members' passwords, and creates those that are missing.
 
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
-import { listGeneratedKeys, type Step, withMissingKeys } from '../../changes';
+import { listActions, listGeneratedKeys, type Step, withMissingKeys } from '../../changes';
 import { guide, kubectlLine } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
@@ -44,10 +44,7 @@ export async function checkPasswords(
   provided: readonly KubeObject[],
 ): Promise<Step[]> {
   const { kubectl, release } = context;
-  const copies = steps
-    .flatMap(({ actions }) => actions)
-    .filter((action) => action.kind === 'password')
-    .filter(({ sameAs }) => sameAs);
+  const copies = listActions(steps, 'password').filter(({ sameAs }) => sameAs);
   const keys = [...release.passwords.values(), ...copies.flatMap(({ sameAs }) => sameAs ?? [])];
   const reading = readSecrets(kubectl, keys, provided);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and

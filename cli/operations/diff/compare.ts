@@ -33,6 +33,7 @@ import {
   restartsAll,
   type Step,
   toFindings,
+  toGroupOnCluster,
 } from '../../changes';
 import { guide } from '../../command-lines';
 import { CommandError } from '../../errors';
@@ -251,7 +252,7 @@ export async function diffCluster(
 
 function listUpdating(groups: readonly GroupOnCluster[]): string[] {
   const titles = groups
-    .filter(({ release, set, objects }) => set && isUpdating(set, release.filterPods(objects)))
+    .filter(({ set, pods }) => set && isUpdating(set, pods))
     .map(({ release }) => release.title);
   return [...new Set(titles)];
 }
@@ -289,10 +290,13 @@ async function readGroups(
   const areAtRest = groups.every(({ set }) => set && isRolledOut(set));
   const objects = await (areAtRest ? reading.catch(ignoreFailure('forbidden')) : reading);
   if (objects === undefined) return [];
-  return groups.map((group) => ({
-    ...group,
-    objects: objects.filter((object) => isSameRelease(object, group.release.statefulSet)),
-  }));
+  return groups.map(({ release, set }) =>
+    toGroupOnCluster(
+      release,
+      set,
+      objects.filter((object) => isSameRelease(object, release.statefulSet)),
+    ),
+  );
 }
 
 /** Judges by the status alone. */

@@ -1,7 +1,7 @@
 // The steps that `diff` prints for a release, with the files that they apply.
 
 import { needsServerSideApply } from '../../../lib/internal';
-import type { ApplyAction, Place, Plan, Step } from '../../changes';
+import { type ApplyAction, listActions, type Place, type Plan, type Step } from '../../changes';
 import { type KubeObject, SERVER_SIDE } from '../../kube';
 import { formatKubectlApply, formatScopeCall, type Scope, scopeOfOthers } from '../../manifests';
 import type { RenderedRelease } from '../../release';
@@ -27,9 +27,7 @@ interface OwnFile {
 }
 
 export const listOwnObjects = (steps: readonly Step[]): KubeObject[] =>
-  steps
-    .flatMap(({ actions }) => actions)
-    .flatMap((action) => (action.kind === 'apply-own' ? action.objects : []));
+  listActions(steps, 'apply-own').flatMap(({ objects }) => objects);
 
 export function toPlace(
   { releases: [release], scope, ownFiles }: Procedure,

@@ -3,6 +3,7 @@
 import {
   type Changes,
   isConnected,
+  listActions,
   listInstallSteps,
   listLeftovers,
   namespaceStep,
@@ -90,8 +91,7 @@ function listRollouts(comparison: Comparison, isWhole: boolean): Rollout[] {
 /** Whether one apply of a whole file is enough for it. */
 function isPlainApply({ plan, steps }: Rollout): boolean {
   if (plan !== undefined && plan.verdict !== 'rolls') return false;
-  const actions = steps.flatMap((step) => step.actions);
-  return !actions.some((action) => action.kind === 'apply' && action.serverSide);
+  return !listActions(steps, 'apply').some(({ serverSide }) => serverSide);
 }
 
 /**

@@ -7,10 +7,10 @@ import {
   checkPermissions,
   type Finding,
   type GroupOnCluster,
+  listActions,
   listChangedWorkloads,
   listCreatedObjects,
   listGeneratedKeys,
-  type Plan,
   readSurroundingSteps,
   type Step,
   type Surroundings,
@@ -27,12 +27,7 @@ import {
   KubectlError,
   type KubeObject,
 } from '../../kube';
-import {
-  describeMissingObject,
-  findMissingForChange,
-  type RenderedRelease,
-  type SecretKey,
-} from '../../release';
+import { describeMissingObject, findMissingForChange, type RenderedRelease } from '../../release';
 
 /** What `diff` has read for all releases of its input. */
 interface Cluster {
@@ -102,20 +97,16 @@ async function findMissingObjectRisks(
 ): Promise<string[]> {
   // Only an install may count on generated passwords. In a running release, a new password in place
   // of a deleted one would lock out the next pod, so only the keys that the steps create count.
-  const isInstall = plan === undefined;
+  const secretKeys = plan
+    ? listActions(plan.steps, 'password').map(({ key }) => key)
+    : listGeneratedKeys(release);
   const missing = await findMissingForChange(kubectl, listChangedWorkloads(changes, release), {
     objects: [...release.objects, ...others],
-    secretKeys: isInstall ? listGeneratedKeys(release) : listKeysInSteps(plan),
+    secretKeys,
   });
   return missing.map(
     (object) =>
       `For ${release.title}, ${describeMissingObject(object)}. Correct the name, or create it ` +
       `first: see ${guide('troubleshooting/an-object-is-missing')}.`,
   );
-}
-
-/** The Secret keys that a plan's own steps create. */
-function listKeysInSteps({ steps }: Plan): SecretKey[] {
-  const actions = steps.flatMap((step) => step.actions);
-  return actions.filter((action) => action.kind === 'password').map(({ key }) => key);
 }

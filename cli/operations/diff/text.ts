@@ -9,6 +9,7 @@ import {
   formatObstacles,
   formatRow,
   item,
+  listActions,
   listFunctionLines,
   listTexts,
   listTitles,
@@ -176,11 +177,9 @@ function formatLeftovers(procedure: Procedure): string {
   const commands = procedure.steps
     .filter(({ id }) => id === 'delete-leftovers')
     .flatMap((step) => formatCommands(step, toPlace(procedure)));
-  const backups = procedure.steps
-    .filter(({ id }) => id === 'test-backup')
-    .flatMap(({ actions }) => actions)
-    .filter((action) => action.kind === 'backup')
-    .map(({ release }) => cliCommand(namespace, 'backup', 'create', release));
+  const backups = listActions(procedure.steps, 'backup').map(({ release }) =>
+    cliCommand(namespace, 'backup', 'create', release),
+  );
   const indent = (line: string) => `  ${line}`;
   return paragraphs(
     section(`After the rollout, delete what ${title} no longer has:`, commands.map(indent)),

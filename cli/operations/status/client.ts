@@ -1,6 +1,7 @@
 // `status --client`: why one pod can or cannot connect. It only reads objects, and runs nothing in
 // the pod, so it works behind the proxy too, where the servers do not see their clients.
 
+import { mapAsync } from 'es-toolkit/array';
 import { REDIS_PORT, secondPasswordKey } from '../../../lib/internal';
 import { docsCommand } from '../../command-lines';
 import { CommandError } from '../../errors';
@@ -63,7 +64,7 @@ export async function checkClient(
   if (pod === undefined)
     throw new CommandError(printable(`no pod ${name} in ${namespace}; write NAMESPACE/POD`));
   const client = await readEndpoint(kubectl, pod);
-  const candidates = await mapFewAtATime(releases, async (release) => {
+  const candidates = await mapAsync(releases, async (release) => {
     const objects = await release.kubectl.list(['services', 'pods'], release.selector);
     const settings = readClientSettings(pod, release, filterKind(objects, 'Service'));
     return { release, objects, settings };
