@@ -68,7 +68,7 @@ function hasOldSnapshots(release: RenderedRelease, installed: readonly KubeObjec
     .some(({ data = {} }) => 'redis.conf' in data && new Conf(data['redis.conf']).hasSnapshots);
 }
 
-/** Only a Sentinel release sets `min-replicas-to-write`, and none scales down to fewer than this. */
+/** No release that sets `min-replicas-to-write` can scale down to fewer members. */
 const FEWEST_MEMBERS = 3;
 
 /**

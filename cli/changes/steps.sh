@@ -297,8 +297,8 @@ apply_manifests() {
   kubectl apply "$@"
 }
 
-# is_refused KIND RELEASE FLAG...: whether `apply_manifests` would change an immutable field of such
-# an object. kubectl says `The Job "redis-verify" is invalid`, or `Job.batch` if several objects are.
+# is_refused KIND RELEASE FLAG...: whether the apply would change an immutable field of that kind.
+# kubectl says `The Job "redis-verify" is invalid`, or `Job.batch` if several objects are.
 is_refused() {
   refusal="$1(\.[a-z]+)? \"$2(-[a-z0-9-]+)?\" is invalid"
   shift 2
