@@ -54,6 +54,8 @@ const SHARDS = [
 
 const backup = { schedule: '@yearly', to: BackupStore.volume('backups') };
 
+const BACKUPS = [edit('first backups', { backup })];
+
 const OLD_ENGINE = edit('back to the old engine', { engine: Engine.valkey('8.1'), backup });
 
 /** Only a restore leads back from a newer data format. */
@@ -64,6 +66,7 @@ export function describeSentinelTables(run: Pick<Table, 'tool' | 'kills'>): void
     ['settings', ON_CLAIMS, SETTINGS],
     ['members', ON_CLAIMS, MEMBERS],
     ['volumes', ON_EMPTY_DIRS, VOLUMES],
+    ['backups', ON_CLAIMS, BACKUPS],
     ['engine', OLD_ENGINE, UPGRADE],
   ])('%s', (_, first, rows) => describeChangeTable({ ...run, first, rows }));
 

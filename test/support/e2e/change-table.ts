@@ -162,7 +162,7 @@ export function describeChangeTable(table: Table): void {
     const [{ steps }] = JSON.parse(await session.command('apply', file, '--dry-run', '-o', 'json'));
     // After a server-side apply, it would apply once more, to record the manifests on the objects.
     const expected = isServerSide && tool === 'script' ? [STEPS.apply.text, STEPS.wait.text] : [];
-    expect(steps.filter((text: string) => !/backup/.test(text))).toEqual(expected);
+    expect(steps).toEqual(expected);
   }
 
   async function expectDeclaredVolumes(): Promise<void> {
