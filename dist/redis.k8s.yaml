@@ -938,7 +938,7 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-8f8c787d
+                  name: redis-scripts-e96e8c90
               - configMap:
                   name: redis-config-653e21ce
         - emptyDir:
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-8f8c787d
+  name: redis-scripts-e96e8c90
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1810,10 +1810,10 @@ data:
     # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
     beat() {
       ask "PUBLISH $CHANNEL heartbeat"
-      is_unconfirmed "$CONFIRM_MS" && is_cut_off || return
+      is_unconfirmed "$CONFIRM_MS" && is_cut_off && is_unconfirmed "$RENEW_MS" || return
       log 'cut off from the other members: pausing writes'
-      while is_unconfirmed "$RENEW_MS"; do
-        ask "CLIENT PAUSE $LEASE_MS WRITE"
+      while ask "CLIENT PAUSE $LEASE_MS WRITE"; do
+        is_unconfirmed "$RENEW_MS" || break
       done
     }
 

@@ -34,10 +34,10 @@ is_cut_off() {
 # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
 beat() {
   ask "PUBLISH $CHANNEL heartbeat"
-  is_unconfirmed "$CONFIRM_MS" && is_cut_off || return
+  is_unconfirmed "$CONFIRM_MS" && is_cut_off && is_unconfirmed "$RENEW_MS" || return
   log 'cut off from the other members: pausing writes'
-  while is_unconfirmed "$RENEW_MS"; do
-    ask "CLIENT PAUSE $LEASE_MS WRITE"
+  while ask "CLIENT PAUSE $LEASE_MS WRITE"; do
+    is_unconfirmed "$RENEW_MS" || break
   done
 }
 
