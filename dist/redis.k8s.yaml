@@ -938,7 +938,7 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-e96e8c90
+                  name: redis-scripts-94a2190e
               - configMap:
                   name: redis-config-653e21ce
         - emptyDir:
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-e96e8c90
+  name: redis-scripts-94a2190e
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1298,7 +1298,7 @@ data:
   elections.sh: |
     #!/bin/sh
     # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-    # Changes:   Sentinel's timing, which no other script does: see timing.sh. Creates COOLING_DOWN.
+    # Changes:   Sentinel's timing, which no other script does: see timing.sh. Writes COOLDOWN_END.
     # Its connection stays open, so that a command needs no handshake, and outlasts a suspension.
     . /etc/redis/library.sh
 
@@ -1310,22 +1310,27 @@ data:
     SENTINEL SET $MASTER_NAME down-after-milliseconds $1 failover-timeout $2"
     }
 
+    # What made a master hang often follows its clients to the next, whose successor has no replica yet.
+    cooldown_left() {
+      local end=0
+      [ ! -e "$COOLDOWN_END" ] || read -r end < "$COOLDOWN_END"
+      echo $((end - $(uptime_ms)))
+    }
+
+    await_cooldown() {
+      (sleep "$(seconds $(($(cooldown_left) + 100)))" && notify usual) > /dev/null &
+    }
+
     # wait_as_usual [FAILOVER_TIMEOUT]
     wait_as_usual() {
       local down_after="$COOLDOWN_MS"
-      [ -e "$COOLING_DOWN" ] || down_after=$(own_down_after)
+      [ "$(cooldown_left)" -gt 0 ] || down_after=$(own_down_after)
       send_timing "$down_after" "${1:-$FAILOVER_TIMEOUT_MS}" "$RECONNECT_MS"
     }
 
     # Sentinel would also close every link that has been silent for half of that wait.
     hurry() {
       send_timing "$QUICK_DOWN_AFTER_MS" "$QUICK_TIMEOUT_MS" "$ENDLESS_MS"
-    }
-
-    # What made a master hang often follows its clients to the next, whose successor has no replica yet.
-    cool_down() {
-      : > "$COOLING_DOWN"
-      (sleep $((COOLDOWN_MS / 1000)) && rm -f "$COOLING_DOWN" && notify usual) > /dev/null &
     }
 
     # A vote ends the hurry, because the short wait must apply to neither the replicas nor the next
@@ -1350,11 +1355,15 @@ data:
             fi
             ;;
           'message +switch-master'*)
-            [ "$has_hung" = no ] || cool_down
+            if [ "$has_hung" = yes ]; then
+              echo $(($(uptime_ms) + COOLDOWN_MS)) > "$COOLDOWN_END"
+              await_cooldown
+            fi
             wait_as_usual
             has_hung=no retries=0 election_end=0
             ;;
-          'message -sdown master' | 'message usual'* | 'subscribe +sdown'*)
+          'message usual'*) [ -e "$GONE" ] || wait_as_usual ;;
+          'message -sdown master' | 'subscribe +sdown'*)
             wait_as_usual
             has_hung=no retries=0
             ;;
@@ -1368,7 +1377,7 @@ data:
 
     rm -f "$EVENTS"
     mkfifo "$EVENTS"
-    [ ! -e "$COOLING_DOWN" ] || cool_down
+    [ "$(cooldown_left)" -le 0 ] || await_cooldown
     while true; do
       subscribe +sdown -sdown +switch-master +vote-for-leader -failover-abort-not-elected \
         -failover-abort-no-good-slave > "$EVENTS" &
@@ -1458,6 +1467,7 @@ data:
     . /etc/redis/promotion.sh
 
     SENTINEL_PID=$1
+    timer=''
 
     # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
     allow_orders() {
@@ -1475,12 +1485,26 @@ data:
 
     resume_sentinel() {
       kill -CONT "$SENTINEL_PID"
+      stop_timer
+    }
+
+    stop_timer() {
+      [ -z "$timer" ] || kill "$timer" 2> /dev/null
+      timer=''
+    }
+
+    # at_deadline COMMAND...: unless Sentinel has been resumed.
+    at_deadline() {
+      stop_timer
+      (sleep "$(seconds $((deadline + OVERTIME_MS - $(uptime_ms))))" && "$@") &
+      timer=$!
     }
 
     # cancel REASON: sentinel.sh starts over. A Sentinel that went on could still save its choice.
     cancel() {
       log "canceling the failover: $*"
       kill -KILL "$SENTINEL_PID"
+      stop_timer
       exit 1
     }
 
@@ -1560,13 +1584,11 @@ data:
 
     # Sentinel repeats or finishes these steps.
     replace_master() {
-      local is_promoted=yes duration="$ENDLESS_MS" timer
-      (sleep "$(seconds $((deadline + OVERTIME_MS - $(uptime_ms))))" && resume_sentinel) &
-      timer=$!
+      local is_promoted=yes duration="$ENDLESS_MS"
+      at_deadline resume_sentinel
       promote "$choice" || is_promoted=no duration=$FENCE_MS
       ! is_offset "$writes" || pause_writes "$server" "$duration" > /dev/null
       [ "$is_promoted" = no ] || gather_replicas "$choice"
-      kill "$timer" 2> /dev/null
       resume_sentinel
       [ "$is_promoted" = yes ] && announce "$choice" "$epoch" && is_offset "$writes" &&
         demote "$server" "$choice"
@@ -1587,6 +1609,7 @@ data:
       local deadline named is_member=yes is_late=no writes classes verdict
       suspend_sentinel
       deadline=$(($(uptime_ms) + DECIDE_MS))
+      at_deadline cancel 'this script is late'
       named=$(named_master)
       # end_hung_master may have come too late to ask this Sentinel.
       [ "$named $is_down" != "$SELF yes" ] || end_if_hung &
@@ -1617,6 +1640,7 @@ data:
         healthy_replicas | grep -qvx 0 && end_if_hung
     }
 
+    # A quick election's vote restores Sentinel's wait, so a master can be gone without being down.
     # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
     # the master is not down. This pod's Service may be gone before the pod is.
     follow_events() {
@@ -1801,7 +1825,7 @@ data:
 
     # In either direction. A replica that only lags accepts connections, and its Sentinel hears ours.
     is_cut_off() {
-      local REPLY_SECONDS="$KNOCK_SECONDS" count
+      local count
       count=$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS" | sort -u | wc -l)
       is_majority $((count + 1)) || return 0
       ! hears_majority "$(in_parallel "$OTHERS" silent_peers "$SILENT_MS" | grep "^$SELF ")"
@@ -1809,6 +1833,8 @@ data:
 
     # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
     beat() {
+      # shellcheck disable=SC2034 # for `redis`: a slow reply must not let the pause run out
+      local REPLY_SECONDS="$KNOCK_SECONDS"
       ask "PUBLISH $CHANNEL heartbeat"
       is_unconfirmed "$CONFIRM_MS" && is_cut_off && is_unconfirmed "$RENEW_MS" || return
       log 'cut off from the other members: pausing writes'
@@ -1879,7 +1905,7 @@ data:
 
     # redis HOST [OPTION...] COMMAND...: the reply may be an error message, or empty after a timeout.
     redis() {
-      timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
+      { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1); } 2> /dev/null # ash's "Terminated"
     }
 
     # has WORDS WORD: needs no new process, which keeps probes and loops cheap.
@@ -2632,13 +2658,13 @@ data:
     ENDLESS_MS=86400000
     NEVER_SECONDS=2000000
 
-    # fence.sh pauses writes for DRAIN_MS. It suspends Sentinel for DECIDE_MS, plus OVERTIME_MS for the
-    # promotion. After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+    # fence.sh pauses writes for DRAIN_MS. It promotes within DECIDE_MS, and ends Sentinel's suspension
+    # OVERTIME_MS later. After TILT_MS (by default 2 s) without a tick, Sentinel would rest for 30 s.
     # Requires: CATCH_UP_WITHIN_MS < DECIDE_MS && DECIDE_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
     # Requires: DECIDE_MS + OVERTIME_MS + 500 < TILT_MS && TILT_MS < DOWN_AFTER_MS
     CATCH_UP_WITHIN_MS=1500
     DECIDE_MS=2000
-    OVERTIME_MS=500
+    OVERTIME_MS=900
     DRAIN_MS=3000
     TILT_MS=3500
 
@@ -2757,7 +2783,7 @@ data:
     #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
     #   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
     #   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
-    #   COOLING_DOWN   elections.sh            its next run               the last master hung
+    #   COOLDOWN_END   elections.sh            its next run               the last master hung
     #   FUSE           end_if_hung             run-redis.sh               kill Redis
     #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
     #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
@@ -2775,7 +2801,7 @@ data:
     ORDER_LOCK=/run/redis/order.lock
     GONE=/run/redis/gone
     EVENTS=/run/redis/shared/events
-    COOLING_DOWN=/run/redis/cooling-down
+    COOLDOWN_END=/run/redis/cooldown-end
     FUSE=/run/redis/shared/fuse
     SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
     SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
@@ -3014,28 +3040,29 @@ data:
           }" | grep -q . || sleep "$RETRY_SECONDS"
     }
 
-    # has_just_closed MASTER: a blip closes no connection, but an exit does.
-    has_just_closed() {
-      local info
-      info=$(local_info)
-      has "$info" "master_host:$1" &&
-        has '0 1' "$(field "$info" master_link_down_since_seconds)"
-    }
-
     is_unreachable() {
       [ -z "$(knock "$@")" ]
     }
 
+    # has_just_closed INFO MASTER: a blip closes no connection, but an exit does.
+    has_just_closed() {
+      has "$1" "master_host:$2" && has '0 1' "$(field "$1" master_link_down_since_seconds)"
+    }
+
     # is_gone MASTER SILENCE_MS: Linux repeats a lost attempt only after a second, so this makes many,
-    # the last when a blip would be over. One more has all that time, in case this node is starved.
+    # the last when a blip would be over. One more has all that time, in case this node is starved. A
+    # master that still answers on open connections sends this replica heartbeats.
     is_gone() {
-      local rest=$((BLIP_MS - $2 % BLIP_MS)) is_last=no
+      local rest=$(($2 < BLIP_MS ? BLIP_MS - $2 : BLIP_MS)) is_last=no info offset first=''
       local deadline=$(($(uptime_ms) + rest))
       is_unreachable "$1" "$(seconds $((rest + KNOCK_MS)))" &
       while [ "$is_last" = no ]; do
         is_before "$deadline" || is_last=yes
         is_unreachable "$1" "$KNOCK_SECONDS" || return
-        ! has_just_closed "$1" || return 0
+        info=$(local_info) || continue
+        ! has_just_closed "$info" "$1" || return 0
+        offset=$(field "$info" slave_repl_offset)
+        [ "$offset" = "${first:=$offset}" ] || return
       done
       wait $! && [ "$QUICK_FAILOVER" = yes ]
     }

@@ -12,6 +12,7 @@ export const LOGGED = {
   canceledFailover: 'canceling the failover',
   masterIsGone: 'is gone: hastening',
   cutOff: 'cut off from the other members',
+  endingRedis: 'is being replaced: ending it',
   steppingDown: 'stepping down',
   rejectingWrites: 'rejecting writes',
   holdingBackReplicas: 'holding back stale',

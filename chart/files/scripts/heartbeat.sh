@@ -25,7 +25,7 @@ is_unconfirmed() {
 
 # In either direction. A replica that only lags accepts connections, and its Sentinel hears ours.
 is_cut_off() {
-  local REPLY_SECONDS="$KNOCK_SECONDS" count
+  local count
   count=$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS" | sort -u | wc -l)
   is_majority $((count + 1)) || return 0
   ! hears_majority "$(in_parallel "$OTHERS" silent_peers "$SILENT_MS" | grep "^$SELF ")"
@@ -33,6 +33,8 @@ is_cut_off() {
 
 # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
 beat() {
+  # shellcheck disable=SC2034 # for `redis`: a slow reply must not let the pause run out
+  local REPLY_SECONDS="$KNOCK_SECONDS"
   ask "PUBLISH $CHANNEL heartbeat"
   is_unconfirmed "$CONFIRM_MS" && is_cut_off && is_unconfirmed "$RENEW_MS" || return
   log 'cut off from the other members: pausing writes'

@@ -78,13 +78,13 @@ LOST_SERVICE_SECONDS=4
 ENDLESS_MS=86400000
 NEVER_SECONDS=2000000
 
-# fence.sh pauses writes for DRAIN_MS. It suspends Sentinel for DECIDE_MS, plus OVERTIME_MS for the
-# promotion. After TILT_MS without a tick, Sentinel would rest for 30 s. Its default is 2 s.
+# fence.sh pauses writes for DRAIN_MS. It promotes within DECIDE_MS, and ends Sentinel's suspension
+# OVERTIME_MS later. After TILT_MS (by default 2 s) without a tick, Sentinel would rest for 30 s.
 # Requires: CATCH_UP_WITHIN_MS < DECIDE_MS && DECIDE_MS + REPLY_SECONDS * 1000 <= DRAIN_MS
 # Requires: DECIDE_MS + OVERTIME_MS + 500 < TILT_MS && TILT_MS < DOWN_AFTER_MS
 CATCH_UP_WITHIN_MS=1500
 DECIDE_MS=2000
-OVERTIME_MS=500
+OVERTIME_MS=900
 DRAIN_MS=3000
 TILT_MS=3500
 

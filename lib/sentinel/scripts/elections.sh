@@ -1,6 +1,6 @@
 #!/bin/sh
 # Called by: sentinel.sh. Runs beside Sentinel for as long as that runs.
-# Changes:   Sentinel's timing, which no other script does: see timing.sh. Creates COOLING_DOWN.
+# Changes:   Sentinel's timing, which no other script does: see timing.sh. Writes COOLDOWN_END.
 # Its connection stays open, so that a command needs no handshake, and outlasts a suspension.
 . /etc/redis/library.sh
 
@@ -12,22 +12,27 @@ SENTINEL DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS
 SENTINEL SET $MASTER_NAME down-after-milliseconds $1 failover-timeout $2"
 }
 
+# What made a master hang often follows its clients to the next, whose successor has no replica yet.
+cooldown_left() {
+  local end=0
+  [ ! -e "$COOLDOWN_END" ] || read -r end < "$COOLDOWN_END"
+  echo $((end - $(uptime_ms)))
+}
+
+await_cooldown() {
+  (sleep "$(seconds $(($(cooldown_left) + 100)))" && notify usual) > /dev/null &
+}
+
 # wait_as_usual [FAILOVER_TIMEOUT]
 wait_as_usual() {
   local down_after="$COOLDOWN_MS"
-  [ -e "$COOLING_DOWN" ] || down_after=$(own_down_after)
+  [ "$(cooldown_left)" -gt 0 ] || down_after=$(own_down_after)
   send_timing "$down_after" "${1:-$FAILOVER_TIMEOUT_MS}" "$RECONNECT_MS"
 }
 
 # Sentinel would also close every link that has been silent for half of that wait.
 hurry() {
   send_timing "$QUICK_DOWN_AFTER_MS" "$QUICK_TIMEOUT_MS" "$ENDLESS_MS"
-}
-
-# What made a master hang often follows its clients to the next, whose successor has no replica yet.
-cool_down() {
-  : > "$COOLING_DOWN"
-  (sleep $((COOLDOWN_MS / 1000)) && rm -f "$COOLING_DOWN" && notify usual) > /dev/null &
 }
 
 # A vote ends the hurry, because the short wait must apply to neither the replicas nor the next
@@ -52,11 +57,15 @@ follow_events() {
         fi
         ;;
       'message +switch-master'*)
-        [ "$has_hung" = no ] || cool_down
+        if [ "$has_hung" = yes ]; then
+          echo $(($(uptime_ms) + COOLDOWN_MS)) > "$COOLDOWN_END"
+          await_cooldown
+        fi
         wait_as_usual
         has_hung=no retries=0 election_end=0
         ;;
-      'message -sdown master' | 'message usual'* | 'subscribe +sdown'*)
+      'message usual'*) [ -e "$GONE" ] || wait_as_usual ;;
+      'message -sdown master' | 'subscribe +sdown'*)
         wait_as_usual
         has_hung=no retries=0
         ;;
@@ -70,7 +79,7 @@ follow_events() {
 
 rm -f "$EVENTS"
 mkfifo "$EVENTS"
-[ ! -e "$COOLING_DOWN" ] || cool_down
+[ "$(cooldown_left)" -le 0 ] || await_cooldown
 while true; do
   subscribe +sdown -sdown +switch-master +vote-for-leader -failover-abort-not-elected \
     -failover-abort-no-good-slave > "$EVENTS" &

@@ -10,6 +10,7 @@
 . /etc/redis/promotion.sh
 
 SENTINEL_PID=$1
+timer=''
 
 # users.acl denies SENTINEL FAILOVER, so that no order comes before the subscription.
 allow_orders() {
@@ -27,12 +28,26 @@ suspend_sentinel() {
 
 resume_sentinel() {
   kill -CONT "$SENTINEL_PID"
+  stop_timer
+}
+
+stop_timer() {
+  [ -z "$timer" ] || kill "$timer" 2> /dev/null
+  timer=''
+}
+
+# at_deadline COMMAND...: unless Sentinel has been resumed.
+at_deadline() {
+  stop_timer
+  (sleep "$(seconds $((deadline + OVERTIME_MS - $(uptime_ms))))" && "$@") &
+  timer=$!
 }
 
 # cancel REASON: sentinel.sh starts over. A Sentinel that went on could still save its choice.
 cancel() {
   log "canceling the failover: $*"
   kill -KILL "$SENTINEL_PID"
+  stop_timer
   exit 1
 }
 
@@ -112,13 +127,11 @@ END
 
 # Sentinel repeats or finishes these steps.
 replace_master() {
-  local is_promoted=yes duration="$ENDLESS_MS" timer
-  (sleep "$(seconds $((deadline + OVERTIME_MS - $(uptime_ms))))" && resume_sentinel) &
-  timer=$!
+  local is_promoted=yes duration="$ENDLESS_MS"
+  at_deadline resume_sentinel
   promote "$choice" || is_promoted=no duration=$FENCE_MS
   ! is_offset "$writes" || pause_writes "$server" "$duration" > /dev/null
   [ "$is_promoted" = no ] || gather_replicas "$choice"
-  kill "$timer" 2> /dev/null
   resume_sentinel
   [ "$is_promoted" = yes ] && announce "$choice" "$epoch" && is_offset "$writes" &&
     demote "$server" "$choice"
@@ -139,6 +152,7 @@ guard_choice() {
   local deadline named is_member=yes is_late=no writes classes verdict
   suspend_sentinel
   deadline=$(($(uptime_ms) + DECIDE_MS))
+  at_deadline cancel 'this script is late'
   named=$(named_master)
   # end_hung_master may have come too late to ask this Sentinel.
   [ "$named $is_down" != "$SELF yes" ] || end_if_hung &
@@ -169,6 +183,7 @@ end_hung_master() {
     healthy_replicas | grep -qvx 0 && end_if_hung
 }
 
+# A quick election's vote restores Sentinel's wait, so a master can be gone without being down.
 # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
 # the master is not down. This pod's Service may be gone before the pod is.
 follow_events() {

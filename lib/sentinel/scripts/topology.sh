@@ -40,7 +40,7 @@
 #   ORDER_LOCK     failover.sh             sentinel.sh                Sentinel must not exit yet
 #   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
 #   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
-#   COOLING_DOWN   elections.sh            its next run               the last master hung
+#   COOLDOWN_END   elections.sh            its next run               the last master hung
 #   FUSE           end_if_hung             run-redis.sh               kill Redis
 #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
 #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
@@ -58,7 +58,7 @@ REDIS_LOCK=/data/lock
 ORDER_LOCK=/run/redis/order.lock
 GONE=/run/redis/gone
 EVENTS=/run/redis/shared/events
-COOLING_DOWN=/run/redis/cooling-down
+COOLDOWN_END=/run/redis/cooldown-end
 FUSE=/run/redis/shared/fuse
 SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
 SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state

@@ -21,28 +21,29 @@ wait_for_silence() {
       }" | grep -q . || sleep "$RETRY_SECONDS"
 }
 
-# has_just_closed MASTER: a blip closes no connection, but an exit does.
-has_just_closed() {
-  local info
-  info=$(local_info)
-  has "$info" "master_host:$1" &&
-    has '0 1' "$(field "$info" master_link_down_since_seconds)"
-}
-
 is_unreachable() {
   [ -z "$(knock "$@")" ]
 }
 
+# has_just_closed INFO MASTER: a blip closes no connection, but an exit does.
+has_just_closed() {
+  has "$1" "master_host:$2" && has '0 1' "$(field "$1" master_link_down_since_seconds)"
+}
+
 # is_gone MASTER SILENCE_MS: Linux repeats a lost attempt only after a second, so this makes many,
-# the last when a blip would be over. One more has all that time, in case this node is starved.
+# the last when a blip would be over. One more has all that time, in case this node is starved. A
+# master that still answers on open connections sends this replica heartbeats.
 is_gone() {
-  local rest=$((BLIP_MS - $2 % BLIP_MS)) is_last=no
+  local rest=$(($2 < BLIP_MS ? BLIP_MS - $2 : BLIP_MS)) is_last=no info offset first=''
   local deadline=$(($(uptime_ms) + rest))
   is_unreachable "$1" "$(seconds $((rest + KNOCK_MS)))" &
   while [ "$is_last" = no ]; do
     is_before "$deadline" || is_last=yes
     is_unreachable "$1" "$KNOCK_SECONDS" || return
-    ! has_just_closed "$1" || return 0
+    info=$(local_info) || continue
+    ! has_just_closed "$info" "$1" || return 0
+    offset=$(field "$info" slave_repl_offset)
+    [ "$offset" = "${first:=$offset}" ] || return
   done
   wait $! && [ "$QUICK_FAILOVER" = yes ]
 }

@@ -46,7 +46,7 @@ die() {
 
 # redis HOST [OPTION...] COMMAND...: the reply may be an error message, or empty after a timeout.
 redis() {
-  timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1
+  { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1); } 2> /dev/null # ash's "Terminated"
 }
 
 # has WORDS WORD: needs no new process, which keeps probes and loops cheap.

@@ -2,15 +2,15 @@
 // The night runs all of them on both engines, and again with TLS and 100m for Sentinel.
 
 import { readBaseline } from '../../../tools/package/baseline';
+import { LOGGED } from '../../support/logged';
 import type { Manifest } from '../../support/manifests';
-import { requireEngine } from '../../support/servers/engines';
+import { busybox, requireEngine } from '../../support/servers/engines';
 import { expectSurvival, GRAY_FAILURES, GRAY_PROPS } from '../../support/servers/gray-failures';
 import { LocalRelease } from '../../support/servers/release';
 import { withLogs, withRelease, withStarvedTls } from '../../support/servers/with-release';
 import { hasNightlyTls, isNightly, nightlyEngine } from '../../support/tier';
 
 const SAMPLE = [
-  ['a slow command that its client repeats', 'valkey-9.1'],
   ['only new connections fail, and the master stalls twice', 'redis-8.2'],
   ['a crash loses SYN 7', 'valkey-9.1'],
 ];
@@ -27,6 +27,14 @@ test.each(isNightly ? ALL : SAMPLE)('%s, on %s', (name, engine) =>
     survive(release, name),
   ),
 );
+
+// Its shell reports a timeout as "Terminated", which used to count as an answer from Redis.
+if (!isNightly)
+  test('a slow command that its client repeats, on BusyBox', () =>
+    withRelease('valkey-9.1', { ...GRAY_PROPS, programs: busybox() }, async (release) => {
+      await survive(release, 'a slow command that its client repeats');
+      expect(release.logs(Infinity)).toContain(LOGGED.endingRedis);
+    }));
 
 // The last release's manifests are for Redis, without TLS.
 if (nightlyEngine === 'redis-8.2')

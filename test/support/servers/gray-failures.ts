@@ -212,6 +212,17 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
     },
   },
 
+  'only new connections fail, Sentinel restarts, and the master stalls': {
+    ...KEPT,
+    async run(scene) {
+      filterBothWays(scene, SYN);
+      await killHelper(scene.release, scene.master, 'watch.sh');
+      await sleep(2000);
+      await stall(scene, 600, ['redis']);
+      await sleep(4000);
+    },
+  },
+
   'the accept queues of a busy pod fill up': {
     ...KEPT,
     async run(scene) {

@@ -19,7 +19,7 @@ const UP = '-sdown master redis peer 6379';
 const VOTE = '+vote-for-leader abc 8';
 const LOST = '-failover-abort-not-elected master redis peer 6379';
 const SWITCH = '+switch-master redis peer 6379 third 6379';
-const COOLING_DOWN = '/run/redis/cooling-down';
+const COOLDOWN_END = '/run/redis/cooldown-end';
 
 // The script ends after the last event, and a cooldown does not end.
 const BASE = {
@@ -49,7 +49,7 @@ stage(files, 'elections.sh', BASE)
   .does('restores the wait at a vote', [HURRIED, USUAL], whileGone(IS_GONE, DOWN, VOTE))
   .does('restores the wait at a switch', [HURRIED, USUAL], whileGone(IS_GONE, DOWN, SWITCH))
   .does('restores the wait if the master answers', [HURRIED, USUAL], whileGone(IS_GONE, DOWN, UP))
-  .does('restores the wait if its pod is back', [HURRIED, USUAL], whileGone(IS_GONE, 'usual now'))
+  .does('restores the wait if its pod is back', [HURRIED, USUAL], events(IS_GONE, 'usual now'))
   .never('shortens the wait just after a vote', [HURRIED], whileGone(VOTE, IS_GONE))
   .never('shortens the wait for a master that was replaced', [HURRIED], whileGone('gone third'))
   .does(
@@ -71,8 +71,18 @@ stage(files, 'elections.sh', BASE)
   .never('is that patient after a node failure', [PATIENT], whileGone(IS_GONE, DOWN, VOTE, SWITCH))
   .does('stays patient after a restart', [PATIENT], {
     ...SUBSCRIBED,
-    before: `${BASE.before}; touch ${COOLING_DOWN}`,
+    before: `${BASE.before}; echo 9000 > ${COOLDOWN_END}`,
   })
+  .never('stays patient after the cooldown', [PATIENT], {
+    ...SUBSCRIBED,
+    before: `${BASE.before}; echo 0 > ${COOLDOWN_END}`,
+  })
+  .does(
+    "stays patient if an earlier cooldown's timer fires",
+    [PATIENT, PATIENT],
+    events(DOWN, SWITCH, 'usual now'),
+  )
+  .never('lets such a timer end a hurry', [USUAL], whileGone(IS_GONE, 'usual now'))
   .does(
     "hurries in a cooldown, if the master's pod is gone",
     [PATIENT, HURRIED],

@@ -12,7 +12,6 @@ import {
   REFUSED,
   seen,
   TRACED_KILL,
-  withStubs,
 } from '../../support/stage/sentinel';
 
 // What fence.sh does in a failover that Sentinel leads. Mostly, the master is "peer" and Sentinel
@@ -43,10 +42,13 @@ function changed(base: Scene, changes: Scene): Scene {
   };
 }
 
+// The script ends after the last event, and the trace when its background jobs have ended too.
+const JOBS = `${TRACED_KILL}; BUSY_SECONDS=forever; exec 6> /run/jobs; flock 6`;
+
 const ORDER = {
   before: monitoring('peer'),
-  // The script ends after the last event, and the trace when its background jobs have ended too.
-  stubs: `${TRACED_KILL}; BUSY_SECONDS=forever; exec 6> /run/jobs; flock 6`,
+  // No deadline comes.
+  stubs: `${JOBS}; seconds() { echo forever; }`,
   finally: 'flock /run/jobs true',
   replies: {
     ...events(...START, chooses('third')).replies,
@@ -195,9 +197,11 @@ const asOwn = (event: string) => event.replace('peer', 'self');
 const ANSWERS_AGAIN = { replies: { [PAUSE]: 'OK', 'third INFO': lagging } };
 const BACK = changed(events(DOWN, ...START, UP, chooses('third')), when('peer PING', 'PONG'));
 
-// The clock stands still, and the promotion outlasts the timer.
-const HANGING_PROMOTION = `uptime_ms() { echo 0; }
-  send() { case $* in *'NO ONE'*) command sleep 2; record the promotion ends ;; esac; }`;
+/** The clock stands still, and the function outlasts the deadline. */
+const hanging = (name: string): Scene => ({
+  stubs: `${JOBS}; uptime_ms() { echo 0; }
+    ${name}() { command sleep 2; record the step ends; }`,
+});
 
 stage(files, 'fence.sh', ELECTION)
   .unless('replaces a silent master in an election', [`third ${PROMOTE}`, ANNOUNCE], {
@@ -241,11 +245,11 @@ stage(files, 'fence.sh', ELECTION)
     ...BACK,
     before: GONE,
   })
-  .does(
-    'resumes Sentinel by its deadline, although the promotion hangs',
-    ['sleep 2.500', RESUME, 'the promotion ends'],
-    withStubs(ORDER, HANGING_PROMOTION),
-  )
+  .does('cancels at its deadline', ['sleep 2.900', CANCEL, 'the step ends'], hanging('redis_info'))
+  .does('resumes Sentinel at its deadline in a promotion', [RESUME, 'the step ends'], {
+    ...hanging('send'),
+    before: GONE,
+  })
   .does(
     'takes a failover for an order once the master is up again',
     [CANCEL],
