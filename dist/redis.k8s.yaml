@@ -938,7 +938,7 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-94a2190e
+                  name: redis-scripts-97b62165
               - configMap:
                   name: redis-config-653e21ce
         - emptyDir:
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-94a2190e
+  name: redis-scripts-97b62165
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -2212,8 +2212,8 @@ data:
     # Changes:    nothing by itself. This runs Redis, and ends it on SIGTERM or a line in FUSE.
     . /etc/redis/writes.sh
 
-    # Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
-    # forced deletion, the failover needs that second. So this ends the writes, and has WAIT ask the
+    # Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. That
+    # would double the downtime of a forced deletion. So this ends the writes, and has WAIT ask the
     # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
     confirm_writes() {
       [ ! -e "$HOOK_ENDED" ] || return 0

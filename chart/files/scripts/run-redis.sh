@@ -2,8 +2,8 @@
 # Changes:    nothing by itself. This runs Redis, and ends it on SIGTERM or a line in FUSE.
 . /etc/redis/writes.sh
 
-# Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. In a
-# forced deletion, the failover needs that second. So this ends the writes, and has WAIT ask the
+# Speed: after SIGTERM, a master waits for the acknowledgment that replicas send once a second. That
+# would double the downtime of a forced deletion. So this ends the writes, and has WAIT ask the
 # replicas now. If one lags, the CLI times out before the last command, and Redis waits as usual.
 confirm_writes() {
   [ ! -e "$HOOK_ENDED" ] || return 0
