@@ -30,16 +30,21 @@ export async function bundle(outfile: string) {
 }
 
 /**
- * Our license and those of the bundled packages, as comments.
+ * Our license and those of the bundled packages, as comments. Packages with the same text share one.
  *
  * @public for the playground, which loads it in a way that Knip cannot follow
  */
 export function notices(inputs: string[]): string {
   const folders = inputs.flatMap((file) => PACKAGE_FOLDER.exec(file) ?? []);
-  return ['.', ...new Set(folders)].sort().flatMap(readNotices).join('');
+  const all = ['.', ...new Set(folders)].sort().flatMap(readNotices);
+  const comments = [...Map.groupBy(all, ({ text }) => text)].map(([text, packages]) => {
+    const names = packages.map(({ name }) => name).join(', ');
+    return `\n/* ${names}\n\n${text.replaceAll('*/', '* /')}*/\n`;
+  });
+  return comments.join('');
 }
 
-function readNotices(folder: string): string[] {
+function readNotices(folder: string): { name: string; text: string }[] {
   const read = (file: string) => fs.readFileSync(path.join(root, folder, file), 'utf8');
   const { name } = JSON.parse(read('package.json'));
   const texts = fs
@@ -47,5 +52,5 @@ function readNotices(folder: string): string[] {
     .filter((file) => /^(licen[cs]e|notice)/i.test(file))
     .map(read);
   if (texts.length === 0) throw new Error(`${name} has no license file to bundle with its code`);
-  return texts.map((text) => `\n/* ${name}\n\n${text.replaceAll('*/', '* /')}*/\n`);
+  return texts.map((text) => ({ name, text }));
 }

@@ -62,9 +62,11 @@ describe('a ten-line app with the pinned peers', () => testApp(app));
 
 test('its command has our license, and that of a bundled package', () => {
   const code = readFileSync(join(app, 'node_modules', '.bin', name), 'utf8');
-  expect(code.includes(`${name}\n\n${readFileSync(join(root, 'LICENSE'))}`)).toBe(true);
-  const bundled = readFileSync(join(root, 'node_modules/@bomb.sh/tab/LICENSE'));
-  expect(code.includes(`@bomb.sh/tab\n\n${bundled}`)).toBe(true);
+  expect(
+    code.includes(`${name}, cdk8s, constructs\n\n${readFileSync(join(root, 'LICENSE'))}`),
+  ).toBe(true);
+  const bundled = readFileSync(join(root, 'node_modules/commander/LICENSE'));
+  expect(code.includes(`commander\n\n${bundled}`)).toBe(true);
 });
 
 test('its command has the guides', () => {
