@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-653e21ce
+  name: redis-config-339f108a
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -265,8 +265,8 @@ data:
     # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
     # Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
     #            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
-    #            SIGTERM back: see exit_after_failover. If Sentinel is shut down or killed, or a
-    #            helper ends, restarts them all. An error of Sentinel's ends the container.
+    #            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
+    #            helper, restarts them all; a crash of Sentinel ends the container.
     . /etc/redis/startup.sh
 
     ENTRYPOINT=${1:-$0}
@@ -361,7 +361,7 @@ data:
     # run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
     run_helper() {
       sh "/etc/redis/$1" "$sentinel_pid"
-      kill -KILL "$sentinel_pid" 2> /dev/null
+      start_over "$sentinel_pid"
     }
 
     main() {
@@ -372,7 +372,7 @@ data:
       print_config "$master" > "$SENTINEL_CONF.new"
       mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
       rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
-      rm -f "$GONE"
+      rm -f "$GONE" "$STARTING_OVER"
       save_state || log "the volume is full: Sentinel's state is not saved"
 
       log "starting Sentinel; the master is $master"
@@ -386,7 +386,7 @@ data:
       sh /etc/redis/step-down.sh 9>&- &
       wait "$sentinel_pid"
       status=$?
-      has '0 137' "$status" || exit "$status"
+      [ "$status" = 0 ] || [ -e "$STARTING_OVER" ] || exit "$status"
       restart_in_place
     }
 
@@ -938,9 +938,9 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-97b62165
+                  name: redis-scripts-ee5d7737
               - configMap:
-                  name: redis-config-653e21ce
+                  name: redis-config-339f108a
         - emptyDir:
             medium: Memory
             sizeLimit: 1Mi
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-97b62165
+  name: redis-scripts-ee5d7737
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1500,10 +1500,10 @@ data:
       timer=$!
     }
 
-    # cancel REASON: sentinel.sh starts over. A Sentinel that went on could still save its choice.
+    # cancel REASON: sentinel.sh starts Sentinel and this script again.
     cancel() {
       log "canceling the failover: $*"
-      kill -KILL "$SENTINEL_PID"
+      start_over "$SENTINEL_PID"
       stop_timer
       exit 1
     }
@@ -1905,7 +1905,8 @@ data:
 
     # redis HOST [OPTION...] COMMAND...: the reply may be an error message, or empty after a timeout.
     redis() {
-      { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1); } 2> /dev/null # ash's "Terminated"
+      # BusyBox would add "Terminated" to the reply, or print it in the caller.
+      { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1) || return; } 2> /dev/null
     }
 
     # has WORDS WORD: needs no new process, which keeps probes and loops cheap.
@@ -2784,6 +2785,7 @@ data:
     #   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
     #   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
     #   COOLDOWN_END   elections.sh            its next run               the last master hung
+    #   STARTING_OVER  start_over              sentinel.sh                Sentinel did not crash
     #   FUSE           end_if_hung             run-redis.sh               kill Redis
     #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
     #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
@@ -2802,6 +2804,7 @@ data:
     GONE=/run/redis/gone
     EVENTS=/run/redis/shared/events
     COOLDOWN_END=/run/redis/cooldown-end
+    STARTING_OVER=/run/redis/starting-over
     FUSE=/run/redis/shared/fuse
     SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
     SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
@@ -2954,6 +2957,12 @@ data:
 
     own_down_after() {
       echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+    }
+
+    # start_over SENTINEL_PID: after a SIGTERM, a suspended Sentinel could still save its choice.
+    start_over() {
+      : > "$STARTING_OVER"
+      kill -KILL "$1" 2> /dev/null
     }
 
     # subscribe EVENT...: prints three lines for each subscription and event: "subscribe" or "message",

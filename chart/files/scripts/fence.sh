@@ -43,10 +43,10 @@ at_deadline() {
   timer=$!
 }
 
-# cancel REASON: sentinel.sh starts over. A Sentinel that went on could still save its choice.
+# cancel REASON: sentinel.sh starts Sentinel and this script again.
 cancel() {
   log "canceling the failover: $*"
-  kill -KILL "$SENTINEL_PID"
+  start_over "$SENTINEL_PID"
   stop_timer
   exit 1
 }

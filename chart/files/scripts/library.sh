@@ -46,7 +46,8 @@ die() {
 
 # redis HOST [OPTION...] COMMAND...: the reply may be an error message, or empty after a timeout.
 redis() {
-  { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1); } 2> /dev/null # ash's "Terminated"
+  # BusyBox would add "Terminated" to the reply, or print it in the caller.
+  { (timeout "$REPLY_SECONDS" "$CLI" $CLI_OPTIONS -h "$@" 2>&1) || return; } 2> /dev/null
 }
 
 # has WORDS WORD: needs no new process, which keeps probes and loops cheap.

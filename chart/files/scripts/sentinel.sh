@@ -3,8 +3,8 @@
 # Usage:     sentinel.sh [ENTRYPOINT]   the container's command, if that is another script
 # Changes:   writes SENTINEL_CONF, keeping the last master and the epochs, and saves those on the
 #            volume. Runs Sentinel and the SENTINEL_HELPERS of release.env, and stays PID 1 to hold
-#            SIGTERM back: see exit_after_failover. If Sentinel is shut down or killed, or a
-#            helper ends, restarts them all. An error of Sentinel's ends the container.
+#            SIGTERM back: see exit_after_failover. A clean exit of Sentinel, or the end of a
+#            helper, restarts them all; a crash of Sentinel ends the container.
 . /etc/redis/startup.sh
 
 ENTRYPOINT=${1:-$0}
@@ -99,7 +99,7 @@ restart_in_place() {
 # run_helper SCRIPT: one that ends may have left Sentinel suspended, or with shorter waits.
 run_helper() {
   sh "/etc/redis/$1" "$sentinel_pid"
-  kill -KILL "$sentinel_pid" 2> /dev/null
+  start_over "$sentinel_pid"
 }
 
 main() {
@@ -110,7 +110,7 @@ main() {
   print_config "$master" > "$SENTINEL_CONF.new"
   mv "$SENTINEL_CONF.new" "$SENTINEL_CONF"
   rm -f "$SAVED_CONF".?????? # a Sentinel that ran on this volume may have left a temporary copy
-  rm -f "$GONE"
+  rm -f "$GONE" "$STARTING_OVER"
   save_state || log "the volume is full: Sentinel's state is not saved"
 
   log "starting Sentinel; the master is $master"
@@ -124,7 +124,7 @@ main() {
   sh /etc/redis/step-down.sh 9>&- &
   wait "$sentinel_pid"
   status=$?
-  has '0 137' "$status" || exit "$status"
+  [ "$status" = 0 ] || [ -e "$STARTING_OVER" ] || exit "$status"
   restart_in_place
 }
 

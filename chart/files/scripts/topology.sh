@@ -41,6 +41,7 @@
 #   GONE           watch.sh                elections.sh, fence.sh     the master's pod is gone
 #   EVENTS         notify, Sentinel        elections.sh               change Sentinel's timing
 #   COOLDOWN_END   elections.sh            its next run               the last master hung
+#   STARTING_OVER  start_over              sentinel.sh                Sentinel did not crash
 #   FUSE           end_if_hung             run-redis.sh               kill Redis
 #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
 #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
@@ -59,6 +60,7 @@ ORDER_LOCK=/run/redis/order.lock
 GONE=/run/redis/gone
 EVENTS=/run/redis/shared/events
 COOLDOWN_END=/run/redis/cooldown-end
+STARTING_OVER=/run/redis/starting-over
 FUSE=/run/redis/shared/fuse
 SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
 SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
@@ -211,6 +213,12 @@ disk_report() {
 
 own_down_after() {
   echo $((DOWN_AFTER_MS + ORDINAL * STAGGER_MS))
+}
+
+# start_over SENTINEL_PID: after a SIGTERM, a suspended Sentinel could still save its choice.
+start_over() {
+  : > "$STARTING_OVER"
+  kill -KILL "$1" 2> /dev/null
 }
 
 # subscribe EVENT...: prints three lines for each subscription and event: "subscribe" or "message",
