@@ -12,7 +12,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-config-339f108a
+  name: redis-config-204fca34
 data:
   README: |
     NO MASTER FOR 2 MINUTES? NAME is the StatefulSet's name. Add -n NAMESPACE to every command.
@@ -29,7 +29,7 @@ data:
     master crash, forced delete  0.2 to 2 s; as a hang if it stalls      those not on every replica
     master's node is cut off     ~2 s; as a hang without QUICK_FAILOVER  those, and its last second
     master hangs                 downAfter + 1 s: 5 s, 11 s with TLS     those not on every replica
-      and so does the next       up to downAfter + 17 s                  those not on every replica
+      and its successor too      up to downAfter + 17 s                  those not on every replica
     all pods restart, power cut  until a quorum with the master is up    those not on disk
     This assumes healthy replicas. If no current one can be promoted, Sentinel may promote one that was
     unreachable or frozen, and all that it missed is lost. It also assumes persistence (DURABLE=yes in
@@ -938,9 +938,9 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-ee5d7737
+                  name: redis-scripts-486dbf93
               - configMap:
-                  name: redis-config-339f108a
+                  name: redis-config-204fca34
         - emptyDir:
             medium: Memory
             sizeLimit: 1Mi
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-ee5d7737
+  name: redis-scripts-486dbf93
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1302,7 +1302,8 @@ data:
     # Its connection stays open, so that a command needs no handshake, and outlasts a suspension.
     . /etc/redis/library.sh
 
-    # send_timing DOWN_AFTER FAILOVER_TIMEOUT RECONNECT: if the connection has ended, the PING is lost.
+    # send_timing DOWN_AFTER FAILOVER_TIMEOUT RECONNECT: the CLI drops the command at which it finds its
+    # connection closed, so a PING goes first.
     send_timing() {
       echo "PING
     SENTINEL DEBUG min-link-reconnect-period $3 election-timeout $ELECTION_MS tilt-trigger $TILT_MS
@@ -1310,7 +1311,7 @@ data:
     SENTINEL SET $MASTER_NAME down-after-milliseconds $1 failover-timeout $2"
     }
 
-    # What made a master hang often follows its clients to the next, whose successor has no replica yet.
+    # Prints the milliseconds that are left of COOLDOWN_MS, or a number below 1.
     cooldown_left() {
       local end=0
       [ ! -e "$COOLDOWN_END" ] || read -r end < "$COOLDOWN_END"
@@ -2620,7 +2621,7 @@ data:
 
     # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
     # Sentinel's wait is then QUICK_DOWN_AFTER_MS, which a server that runs must be able to meet.
-    # Requires: KNOCK_SECONDS * 1000 == KNOCK_MS
+    # Requires: KNOCK_SECONDS * 1000 == KNOCK_MS && 1000 < BLIP_MS + KNOCK_MS
     BLIP_MS=850
     KNOCK_MS=200
     KNOCK_SECONDS=0.2
@@ -2713,7 +2714,8 @@ data:
     QUICK_TIMEOUT_MS=250
     MAX_RETRIES=3
 
-    # The successor of a master that hung is not replaced for a hang in this time.
+    # What made a master hang often follows its clients to the next, whose successor has no replica yet.
+    # So for this long after such a failover, Sentinel waits for a master that hangs.
     COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
     # A stopping master that reaches no other pod for this long has been deleted by force.
@@ -2809,7 +2811,7 @@ data:
     SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
     SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
 
-    CHANNEL=__scripts__ # all that they publish goes there; users may not
+    CHANNEL=__scripts__ # the scripts publish only here; ACL users cannot
 
     # Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
     MEMBER_PRIORITY=99
@@ -2853,8 +2855,8 @@ data:
       [ "$1" -gt $((MEMBER_COUNT / 2)) ]
     }
 
-    # knock HOST SECONDS: prints it for each port that accepts. Without a login or a handshake,
-    # only the kernel has to answer, so a busy pod passes.
+    # knock HOST SECONDS: prints HOST for each port that accepts a connection. Without a login or a
+    # handshake, only the kernel has to answer, so a busy pod passes.
     knock() (
       unset REDISCLI_AUTH
       for port in 6379 26379; do

@@ -4,7 +4,8 @@
 # Its connection stays open, so that a command needs no handshake, and outlasts a suspension.
 . /etc/redis/library.sh
 
-# send_timing DOWN_AFTER FAILOVER_TIMEOUT RECONNECT: if the connection has ended, the PING is lost.
+# send_timing DOWN_AFTER FAILOVER_TIMEOUT RECONNECT: the CLI drops the command at which it finds its
+# connection closed, so a PING goes first.
 send_timing() {
   echo "PING
 SENTINEL DEBUG min-link-reconnect-period $3 election-timeout $ELECTION_MS tilt-trigger $TILT_MS
@@ -12,7 +13,7 @@ SENTINEL DEBUG info-period $INFO_PERIOD_MS ping-period $PING_PERIOD_MS
 SENTINEL SET $MASTER_NAME down-after-milliseconds $1 failover-timeout $2"
 }
 
-# What made a master hang often follows its clients to the next, whose successor has no replica yet.
+# Prints the milliseconds that are left of COOLDOWN_MS, or a number below 1.
 cooldown_left() {
   local end=0
   [ ! -e "$COOLDOWN_END" ] || read -r end < "$COOLDOWN_END"

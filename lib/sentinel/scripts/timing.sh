@@ -39,7 +39,7 @@ LEASE_MS=500
 
 # A pod is gone if it has been silent for BLIP_MS, and then accepts no connection in KNOCK_MS.
 # Sentinel's wait is then QUICK_DOWN_AFTER_MS, which a server that runs must be able to meet.
-# Requires: KNOCK_SECONDS * 1000 == KNOCK_MS
+# Requires: KNOCK_SECONDS * 1000 == KNOCK_MS && 1000 < BLIP_MS + KNOCK_MS
 BLIP_MS=850
 KNOCK_MS=200
 KNOCK_SECONDS=0.2
@@ -132,7 +132,8 @@ ELECTION_MS=400
 QUICK_TIMEOUT_MS=250
 MAX_RETRIES=3
 
-# The successor of a master that hung is not replaced for a hang in this time.
+# What made a master hang often follows its clients to the next, whose successor has no replica yet.
+# So for this long after such a failover, Sentinel waits for a master that hangs.
 COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
 # A stopping master that reaches no other pod for this long has been deleted by force.

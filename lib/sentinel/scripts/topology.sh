@@ -65,7 +65,7 @@ FUSE=/run/redis/shared/fuse
 SENTINEL_CONF=/run/redis/shared/sentinel.conf # in memory, because it has the password
 SAVED_CONF=/data/sentinel/sentinel.conf       # see save_state
 
-CHANNEL=__scripts__ # all that they publish goes there; users may not
+CHANNEL=__scripts__ # the scripts publish only here; ACL users cannot
 
 # Sentinel prefers the lowest priority. A stock server that someone attaches has 100.
 MEMBER_PRIORITY=99
@@ -109,8 +109,8 @@ is_majority() {
   [ "$1" -gt $((MEMBER_COUNT / 2)) ]
 }
 
-# knock HOST SECONDS: prints it for each port that accepts. Without a login or a handshake,
-# only the kernel has to answer, so a busy pod passes.
+# knock HOST SECONDS: prints HOST for each port that accepts a connection. Without a login or a
+# handshake, only the kernel has to answer, so a busy pod passes.
 knock() (
   unset REDISCLI_AUTH
   for port in 6379 26379; do

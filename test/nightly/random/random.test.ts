@@ -19,7 +19,7 @@ import { LocalRelease } from '../../support/servers/release';
 // Faults in a random order, several at once, under load. After each round one master is there, and
 // nothing is lost that was promised.
 //   RANDOM_MINUTES=15 TEST_SEED=7 npm run test:nightly -- random
-// With RANDOM_ONLY=away, the only faults are cuts and hangs.
+// With RANDOM_ONLY=away, the only faults are hangs and those of the network.
 
 const HELPERS = ['heartbeat', 'reconcile', 'watch', 'elections', 'fence', 'failover'].map(
   (name) => `${name}.sh`,

@@ -1,6 +1,6 @@
 import { render } from '../../support';
 import { type Scene, stage, when } from '../../support/stage';
-import { events, monitoring } from '../../support/stage/sentinel';
+import { events, monitoring, TRACED_NOTIFY } from '../../support/stage/sentinel';
 
 // How long elections.sh has Sentinel wait. support/stage/ explains the notation.
 
@@ -67,6 +67,11 @@ stage(files, 'elections.sh', BASE)
   .does('restores the timeout at the next vote', [RETRY, USUAL], events(DOWN, LOST, VOTE))
   .does('restores the timeout if the master is back', [RETRY, USUAL], events(DOWN, LOST, UP))
   .does('is patient with the successor of a hung master', [PATIENT], events(DOWN, VOTE, SWITCH))
+  .does('ends the cooldown by itself', ['sleep 20', 'notify usual'], {
+    ...events(DOWN, VOTE, SWITCH),
+    stubs: `RETRY_SECONDS=forever; ${TRACED_NOTIFY}; exec 6> /run/jobs; flock 6`,
+    finally: 'flock /run/jobs true',
+  })
   .never('is that patient after an order', [PATIENT], events(DOWN, UP, VOTE, SWITCH))
   .never('is that patient after a node failure', [PATIENT], whileGone(IS_GONE, DOWN, VOTE, SWITCH))
   .does('stays patient after a restart', [PATIENT], {

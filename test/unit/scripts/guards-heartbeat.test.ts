@@ -53,3 +53,11 @@ stage(files, 'heartbeat.sh', CUT_OFF)
     ['exit 1'],
     when('self PUBLISH', 'Error: Server closed the connection'),
   );
+
+const lenient = render({ failover: { minReplicasToWrite: 0, allowMinorityWrites: true } }).files;
+
+stage(lenient, 'heartbeat.sh', CUT_OFF).never(
+  'pauses a master that needs no replicas',
+  [LEASE],
+  when('self WAIT 0', '0'),
+);

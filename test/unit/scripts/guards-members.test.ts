@@ -277,6 +277,9 @@ stage(files, 'status.sh', {
 const ONE_START = { stubs: 'server() { return 1; }', finally: 'cat sentinel/sentinel.conf' };
 
 stage(files, 'sentinel.sh', ONE_START)
+  .never("leaves the last run's mark that a pod is gone", ['file /run/redis/gone'], {
+    before: 'touch /run/redis/gone',
+  })
   .does('keeps its epoch', [`sentinel current-epoch ${NOW}`], {
     before: `mkdir sentinel; echo sentinel current-epoch ${NOW} > sentinel/sentinel.conf`,
   })

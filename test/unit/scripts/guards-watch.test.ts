@@ -56,6 +56,11 @@ stage(files, 'watch.sh', DEAD_NODE)
     [SHORT_WAIT],
     withStubs(DEAD_NODE, 'timeout() { case $1 in 0.???) ;; *) shift; "$@" ;; esac; }'),
   )
+  .never(
+    'hastens the election while writes still arrive',
+    [SHORT_WAIT],
+    withStubs(DEAD_NODE, 'local_info() { echo "slave_repl_offset:$(uptime_ms)"; }'),
+  )
   .never('hastens the election for a busy master', [SHORT_WAIT], when(KNOCK, 'OK'))
   .does(
     'takes a pod for gone whose Service rejects connections',
