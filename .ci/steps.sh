@@ -16,6 +16,7 @@ check() {
   if "$@"; then
     end_step 1 0
   else
+    echo "$*" >> "$work/failures"
     end_step 0 1
   fi
 }
