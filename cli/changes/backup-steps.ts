@@ -1,6 +1,7 @@
 // The steps with which a release gets working backups: a PVC for them, and a first one.
 
 import { isDeepStrictEqual } from 'node:util';
+import { cliCommand } from '../command-lines';
 import {
   type CronJob,
   filterKind,
@@ -72,6 +73,8 @@ export function testBackupSteps(
   if (blockedJobs.length === 0 && isKnownToWork(cronJob, installed)) return [];
   const note =
     blockedJobs.length > 0 ? ` It replaces the outdated Job ${objectNames(blockedJobs)}.` : '';
+  const { name, namespace } = release;
+  const retry = cliCommand(namespace, 'backup', 'create', name);
   return [
     {
       id: 'test-backup',
@@ -81,8 +84,12 @@ export function testBackupSteps(
       needs: ['create jobs.batch'],
       actions: [
         ...deleteActions(blockedJobs.map(objectReference)),
-        { kind: 'backup', release: release.name },
+        { kind: 'backup', release: name },
       ],
+      isSkippable: true,
+      describeFailure: (cause) =>
+        `${name} is running, but its backups do not work: ${cause}\n` +
+        `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
     },
   ];
 }

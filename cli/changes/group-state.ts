@@ -14,11 +14,10 @@ import {
   type Kubectl,
   KubectlError,
   type KubeObject,
-  type Pod,
   type StatefulSet,
 } from '../kube';
-import { claimName, Member, RenderedRelease, requestedBytes, requestedSize } from '../release';
-import type { GroupState } from '../topology';
+import { claimName, RenderedRelease, requestedBytes, requestedSize } from '../release';
+import { type GroupState, selectTopology } from '../topology';
 import type { GroupOnCluster } from './group';
 import { immutableChanges } from './immutable';
 import { resizeArguments } from './steps';
@@ -41,6 +40,9 @@ export async function readGroupState(
     : [];
   // Without a StatefulSet, nothing shows which template the pods have, so assume an outdated one.
   const replacesPods = !set || changesPodTemplate({ before: set, after: newSet });
+  const loweredPods = replacesPods
+    ? undefined
+    : await selectTopology(release.descriptor).readLoweredPods?.(kubectl, release, pods);
   return {
     replacesPods,
     // A new number of members normally changes the pod template too. But after a change from 3 to 5
@@ -50,7 +52,7 @@ export async function readGroupState(
     hasOldEngine:
       set !== undefined && !new RenderedRelease(set, []).engine._canRead(release.engine),
     hasOldSnapshots: hasOldSnapshots(release, installed),
-    loweredPods: replacesPods ? [] : await readLoweredPods(kubectl, release, pods),
+    loweredPods: loweredPods ?? [],
     ...(moving.length > 0
       ? { toExpand: [], toReplace: moving }
       : await readGrowth(kubectl, release, claims)),
@@ -66,30 +68,6 @@ function hasOldSnapshots(release: RenderedRelease, installed: readonly KubeObjec
   return filterKind(installed, 'ConfigMap')
     .filter((configMap) => hasReleaseLabel(configMap) && release.owns(configMap))
     .some(({ data = {} }) => 'redis.conf' in data && new Conf(data['redis.conf']).hasSnapshots);
-}
-
-/** No release that sets `min-replicas-to-write` can scale down to fewer members. */
-const FEWEST_MEMBERS = 3;
-
-/**
- * A scale-down begins by lowering `min-replicas-to-write` in the running servers. If the user then
- * goes back to the old file, no pod restarts, and an isolated master would accept writes.
- */
-async function readLoweredPods(
-  kubectl: Kubectl,
-  { members, minReplicas }: RenderedRelease,
-  pods: readonly Pod[],
-): Promise<string[]> {
-  if (members <= FEWEST_MEMBERS || minReplicas === 0) return [];
-  const names = pods.filter(isReady).map(({ metadata }) => metadata.name);
-  return filterAsync(names, async (pod) => {
-    const reply = await new Member(kubectl, pod, { seconds: 10 })
-      .send('CONFIG', 'GET', 'min-replicas-to-write')
-      .catch(ignoreFailure());
-    // The reply is the setting's name, followed by its value: `min-replicas-to-write\n1`.
-    const value = reply?.match(/\d+$/)?.[0];
-    return value !== undefined && Number(value) < minReplicas;
-  });
 }
 
 /** A PVC that is too small is expanded if possible, and otherwise replaced. */

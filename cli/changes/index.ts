@@ -14,7 +14,7 @@ export * from './preview';
 export * from './running';
 export * from './schedule';
 export * from './steps';
-export { endsMigration, type Subject } from './subject';
+export type { Subject } from './subject';
 export * from './surroundings';
 export * from './table';
 export * from './takeover';

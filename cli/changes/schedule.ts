@@ -92,6 +92,7 @@ function availabilitySteps({ change }: Plan): Step[] {
       text: 'Wait until all members are available, unless this change is to repair them.',
       title: 'Waiting for the members',
       isRoutine: true,
+      isSkippable: true,
       onlyIf: 'at-rest',
       actions,
     },

@@ -3,16 +3,19 @@
 
 import { guide } from '../command-lines';
 import { withoutDuplicates } from '../lists';
-import { claimName, formatKey, isSameKey, redisCliCommand, type SecretKey } from '../release';
+import { claimName, formatKey, isSameKey, type SecretKey } from '../release';
 import {
   type Action,
   type Change,
+  configureActions,
   EXEC_PERMISSION,
   execAction,
   type GroupState,
   isMigrating,
   kubectlAction,
   type PasswordAction,
+  type Phase,
+  type Step,
   type StepRequest,
   type StepType,
   type Topology,
@@ -20,23 +23,9 @@ import {
 import { retention } from './backups';
 import { describeSubject, findState, listEarlierClaims, type Subject } from './subject';
 
+export { type Phase, prerequisite, type Step } from '../topology';
+
 type SharedStep = StepType<Change, Subject>;
-
-/** Other steps, such as those for the user's workloads, go between the phases (schedule.ts). */
-export type Phase = 'prepare' | 'change' | 'roll' | 'finish' | 'verify' | 'afterward';
-
-/** A step with what it does in one change. */
-export interface Step extends Omit<SharedStep, 'text' | 'actions' | 'isNeeded' | 'isDue'> {
-  readonly id: string;
-  readonly phase: Phase;
-  readonly text: string;
-  readonly actions: readonly Action[];
-}
-
-/** A step that the user must confirm before anything changes. */
-export function prerequisite(text: string): Step {
-  return { id: 'confirm', phase: 'prepare', text, isManual: true, actions: [] };
-}
 
 export const isPrerequisite = ({ isManual, phase }: Step): boolean =>
   isManual === true && phase === 'prepare';
@@ -52,10 +41,6 @@ export const deleteActions = (references: readonly string[], ...flags: string[])
   references.length === 0
     ? []
     : [kubectlAction('delete', ...references, ...flags, '--ignore-not-found')];
-
-/** With -e, redis-cli exits with an error if the server replies with one. */
-const configureActions = (pods: readonly string[], ...settings: readonly string[]): Action[] =>
-  pods.map((pod) => execAction(pod, redisCliCommand('-e', 'CONFIG', 'SET', ...settings)));
 
 /** The arguments for kubectl that change the size of a member's PVC. */
 export function resizeArguments(pod: string, storage?: string): string[] {
@@ -185,6 +170,10 @@ const CHANGE = {
     isNeeded: canBackUp,
     isDue: isBeforeUpgrade,
     actions: ({ name }) => [{ kind: 'backup', release: name }],
+    // The backup Job itself spares the last backup of the old engine: see `prune` in upload.sh.
+    describeResult: (backupId) =>
+      `The way back to the old engine is the backup ${backupId}: ` +
+      guide('operate/roll-back-an-upgrade'),
   },
   switchover: {
     text: 'Make member 0 the master, unless it already is.',

@@ -5,8 +5,8 @@ import { formatSelector, objectReference, podNames, sharedSelectorLabels } from 
 import { claimName, type RenderedRelease, requestedSize, type SecretKey } from '../release';
 import {
   type Change,
+  endsMigration,
   type GroupState,
-  isMigrating,
   listSets,
   type MemberVolume,
   maxmemory,
@@ -70,9 +70,6 @@ export interface Subject {
 /** Undefined if the change compares two files. */
 export const findState = ({ after, live }: Change): GroupState | undefined =>
   live.groups?.get(after.group);
-
-export const endsMigration = ({ before, after }: Change): boolean =>
-  isMigrating(before) && !isMigrating(after);
 
 export function describeSubject(change: Change): Subject {
   const { before, after, live } = change;

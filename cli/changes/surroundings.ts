@@ -1,20 +1,13 @@
 // The steps for what surrounds a release, and is in no manifest: its namespace, the store of its
-// backups, and the source of its migration.
+// backups, and what its topology adds.
 
 import { difference, filterAsync } from 'es-toolkit/array';
-import { filterKind, hasReleaseLabel, ignoreFailure, type Kubectl, type KubeObject } from '../kube';
+import { hasReleaseLabel, type Kubectl, type KubeObject } from '../kube';
 import type { RenderedRelease } from '../release';
-import { isMigrating } from '../topology';
+import { selectTopology } from '../topology';
 import { backupClaimStep, listBackupClaims, testBackupSteps } from './backup-steps';
 import type { Plan } from './plan';
-import {
-  CHECK_SOURCE_POLICY,
-  CHECK_SOURCE_SERVICES,
-  copyPolicyStep,
-  readServiceSteps,
-} from './source-steps';
 import { listActions, type Step } from './steps';
-import { endsMigration } from './subject';
 
 export interface Surroundings {
   /** As it is after the change. */
@@ -48,29 +41,22 @@ export async function readSurroundingSteps(
   const missingClaims = await filterAsync(listBackupClaims(release, others), (name) =>
     kubectl.isMissing('persistentvolumeclaims', name),
   );
-  const serviceSteps = isMigrating(release)
-    ? await readServiceSteps(kubectl, release).catch(ignoreFailure('forbidden'))
-    : [];
-  const replacedPolicies =
-    plan && endsMigration(plan.change)
-      ? filterKind(installed, 'NetworkPolicy').filter((policy) => !hasReleaseLabel(policy))
-      : [];
+  const topology = selectTopology(release.descriptor);
+  const ownSteps = await topology.readSurroundingSteps?.(kubectl, release, plan?.change, installed);
   return [
-    ...(serviceSteps ?? [CHECK_SOURCE_SERVICES]),
-    ...replacedPolicies.map((policy) => copyPolicyStep(release, policy)),
+    ...(ownSteps ?? []),
     ...missingClaims.map((name) => backupClaimStep(release, name)),
     ...testBackupSteps(release, installed.filter(hasReleaseLabel)),
   ];
 }
 
-/** The same from two files, which do not show the source of a migration. */
+/** The same from two files, which do not show what else the cluster has. */
 export function listSurroundingSteps({ release, plan, others }: Surroundings): Step[] {
   const before = plan?.change.before;
   const oldClaims = before ? listBackupClaims(before, []) : [];
   const newClaims = difference(listBackupClaims(release, others), oldClaims);
   return [
-    ...(plan === undefined && isMigrating(release) ? [CHECK_SOURCE_SERVICES] : []),
-    ...(plan && endsMigration(plan.change) ? [CHECK_SOURCE_POLICY] : []),
+    ...(selectTopology(release.descriptor).listPrecautions?.(release, plan?.change) ?? []),
     ...newClaims.map((name) => backupClaimStep(release, name)),
     ...testBackupSteps(release, before?.objects ?? []),
   ];

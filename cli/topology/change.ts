@@ -3,8 +3,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { changesPodTemplate, filterKind, subtractObjects } from '../kube';
-import { RenderedRelease, type SecretKey } from '../release';
-import type { Action } from './step-types';
+import { RenderedRelease, redisCliCommand, type SecretKey } from '../release';
+import type { Action, Step } from './step-types';
 import type { Change } from './topology';
 
 /** The permission to run commands in pods, as arguments for `kubectl auth can-i`. */
@@ -14,6 +14,18 @@ export const kubectlAction = (...args: string[]): Action => ({ kind: 'kubectl', 
 
 export const execAction = (pod: string, command: readonly string[]) =>
   kubectlAction('exec', pod, '-c', 'redis', '--', ...command);
+
+/** With -e, redis-cli exits with an error if the server replies with one. */
+export const configureActions = (
+  pods: readonly string[],
+  ...settings: readonly string[]
+): Action[] =>
+  pods.map((pod) => execAction(pod, redisCliCommand('-e', 'CONFIG', 'SET', ...settings)));
+
+/** A step that the user must confirm before anything changes. */
+export function prerequisite(text: string): Step {
+  return { id: 'confirm', phase: 'prepare', text, isManual: true, actions: [] };
+}
 
 /** The steps of a change after which old and new pods cannot work together. */
 export const FULL_RESTART_STEPS = [
@@ -94,3 +106,6 @@ export const hasAuth = ({ descriptor }: RenderedRelease) => descriptor.auth !== 
 export const hasTls = ({ descriptor }: RenderedRelease) => descriptor.tls;
 export const isMigrating = ({ descriptor }: RenderedRelease) =>
   descriptor.migratesFrom !== undefined;
+
+export const endsMigration = ({ before, after }: Change): boolean =>
+  isMigrating(before) && !isMigrating(after);

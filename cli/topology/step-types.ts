@@ -133,4 +133,21 @@ export interface StepType<Input, Subject = Input> {
   readonly onlyIf?: 'at-rest' | 'not-applied' | 'pods-are-outdated';
   /** The kind that it deletes for the apply to recreate. A script checks that this is still needed. */
   readonly recreates?: 'Job' | 'Service' | 'StatefulSet';
+  /** Whether the user of a script may skip it, because a change that repairs a release must. */
+  readonly isSkippable?: boolean;
+  /** What `apply` tells the user afterward, from the result of the last action. */
+  readonly describeResult?: (result: unknown) => string;
+  /** The error of a step whose failure leaves the change itself done, so that no way back is due. */
+  readonly describeFailure?: (cause: string) => string;
+}
+
+/** Other steps, such as those for the user's workloads, go between the phases (schedule.ts). */
+export type Phase = 'prepare' | 'change' | 'roll' | 'finish' | 'verify' | 'afterward';
+
+/** A step with what it does in one change. */
+export interface Step extends Omit<StepType<never>, 'text' | 'actions' | 'isNeeded' | 'isDue'> {
+  readonly id: string;
+  readonly phase: Phase;
+  readonly text: string;
+  readonly actions: readonly Action[];
 }

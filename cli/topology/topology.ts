@@ -2,7 +2,7 @@
 // The types below it describe a change, and refer back to it. A group is one master with its replicas: the
 // whole of a `Redis`, and one shard of a `RedisCluster`.
 
-import type { ExecOptions, Kubectl, Pod } from '../kube';
+import type { ExecOptions, Kubectl, KubeObject, Pod } from '../kube';
 import type {
   InstalledGroup,
   InstalledRelease,
@@ -20,7 +20,7 @@ import type {
   SwitchoverRequest,
   SwitchoverResult,
 } from './master-types';
-import type { Action, GroupState, StepType } from './step-types';
+import type { Action, GroupState, Step, StepType } from './step-types';
 import type { Summary } from './summary-types';
 
 /**
@@ -129,6 +129,26 @@ export interface Topology<Status extends ReleaseStatus = ReleaseStatus> {
   readonly conversion: string;
   /** Reads the facts about the running release that only its `changeRows` need. */
   readLiveState?(kubectl: Kubectl, change: Change): Promise<LiveState>;
+  /** The members that an abandoned scale-down has left with a lower `min-replicas-to-write`. */
+  readLoweredPods?(
+    kubectl: Kubectl,
+    release: RenderedRelease,
+    pods: readonly Pod[],
+  ): Promise<string[]>;
+  /**
+   * The steps for objects that are in no manifest, such as those of a migration's source.
+   *
+   * @param change undefined for an install
+   * @param installed includes the objects that the release's manifests replace
+   */
+  readSurroundingSteps?(
+    kubectl: Kubectl,
+    release: RenderedRelease,
+    change: Change | undefined,
+    installed: readonly KubeObject[],
+  ): Promise<Step[]>;
+  /** For two files: the steps in place of those that only a cluster shows to be due. */
+  listPrecautions?(release: RenderedRelease, change: Change | undefined): Step[];
   /** Waits for what the release still has to do once its pods are ready, such as moving slots. */
   awaitData?(release: RenderedRelease): Extract<Action, { kind: 'wait' }>;
   /** The steps that its `changeRows` need, in execution order. They run before shared steps. */

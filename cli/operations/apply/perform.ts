@@ -7,10 +7,9 @@ import {
   readInstalled,
   type Step,
 } from '../../changes';
-import { cliCommand, guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import { type KubeObject, SERVER_SIDE, writeManifests } from '../../kube';
-import { findRelease, type RenderedRelease, waitUntilAvailable } from '../../release';
+import { findRelease, waitUntilAvailable } from '../../release';
 import type { Progress, Terminal } from '../../terminal';
 import type { Action } from '../../topology';
 import { takeBackup } from '../backup';
@@ -49,29 +48,16 @@ export async function performSteps(
     try {
       const title = step.title ?? step.text;
       const result = await terminal.step(title, (progress) => performStep(step, progress));
-      if (step.id === 'upgrade-backup') terminal.info(describeWayBack(result));
+      if (step.describeResult) terminal.info(step.describeResult(result));
     } catch (error) {
-      if (step.id !== 'test-backup' || !(error instanceof CommandError)) throw error;
-      throw new BrokenBackupsError(context.release, error);
+      if (step.describeFailure === undefined || !(error instanceof CommandError)) throw error;
+      throw new FailedCheckError(step.describeFailure(error.message));
     }
   }
 }
 
-/** The change itself has succeeded. */
-export class BrokenBackupsError extends NeedsAttentionError {
-  public constructor({ name, namespace }: RenderedRelease, cause: Error) {
-    const retry = cliCommand(namespace, 'backup', 'create', name);
-    super(
-      `${name} is running, but its backups do not work: ${cause.message}\n` +
-        `Correct "backup" in the file and apply it, or fix the store and run \`${retry}\`.`,
-    );
-  }
-}
-
-/** The backup Job itself spares the last backup of the old engine: see `prune` in upload.sh. */
-const describeWayBack = (backupId: unknown): string =>
-  `The way back to the old engine is the backup ${backupId}: ` +
-  guide('operate/roll-back-an-upgrade');
+/** The change itself has succeeded, so nobody needs to go back. */
+export class FailedCheckError extends NeedsAttentionError {}
 
 /** With the strategy `OnDelete`, a pod gets the new template only when it is deleted. */
 function holdRollout(object: KubeObject): KubeObject {

@@ -7,7 +7,6 @@ import {
   checkCapacity,
   checkCrds,
   checkPermissions,
-  endsMigration,
   findAvailabilityRisks,
   findKeptServiceSettings,
   listCreatedObjects,
@@ -29,7 +28,7 @@ import {
   objectReference,
 } from '../../kube';
 import { listReleases, releaseSelector } from '../../release';
-import { selectTopology } from '../../topology';
+import { endsMigration, selectTopology } from '../../topology';
 import { checkGroups } from './checks';
 import type { Context } from './context';
 import { existingClaimSteps, firstClaimSteps } from './existing-claims';

@@ -25,7 +25,7 @@ import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
 import type { Context } from './context';
 import { readFinalFindings } from './members';
-import { BrokenBackupsError, performSteps } from './perform';
+import { FailedCheckError, performSteps } from './perform';
 import { type ApplyPlan, planApply } from './plan';
 import { StuckError } from './rollout';
 import type { Target } from './targets';
@@ -199,7 +199,7 @@ async function confirmPrerequisites({ mayAsk, terminal }: Session): Promise<void
 
 /** @param wayBack suggested if the apply gets stuck */
 function withAdvice(error: unknown, { steps }: ApplyPlan, wayBack: string): unknown {
-  if (!(error instanceof CommandError) || error instanceof BrokenBackupsError) return error;
+  if (!(error instanceof CommandError) || error instanceof FailedCheckError) return error;
   // An unfinished move leaves a release that does not heal by itself.
   const isMove = listActions(steps, 'replace-volumes').length > 0;
   if (!isMove && !(error instanceof StuckError)) return error;

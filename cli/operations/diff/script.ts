@@ -79,9 +79,7 @@ export function formatScript(comparison: Comparison, input: Manifests): string {
     blocks.push(defineKube(procedure.releases[0].namespace));
     for (const step of withWarnings(procedure, comparison, number === 0)) {
       blocks.push(formatStep(step, ++number, procedure));
-      // A change that repairs a release cannot wait for its members, or for the store of its backups.
-      if (step.isManual || ['check-members', 'test-backup'].includes(step.id))
-        skippable.push(number);
+      if (step.isManual || step.isSkippable) skippable.push(number);
     }
   }
   const head = `#!/bin/sh\n# shellcheck disable=SC2016\n${comment(`${summary}\n\n${USAGE}`)}`;

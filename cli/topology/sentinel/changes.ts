@@ -12,6 +12,7 @@ import {
   describeMemberCounts,
   differs,
   EXEC_PERMISSION,
+  endsMigration,
   execAction,
   FULL_RESTART_STEPS,
   hasAuth,
@@ -298,6 +299,6 @@ export const changeRows: readonly Row[] = [
     background:
       'If you have already removed `migration` without a takeover, undo that first: add the ' +
       'setting back, then delete the PVC of the pod that restarted, and the pod itself.',
-    when: ({ before, after }) => isMigrating(before) && !isMigrating(after),
+    when: endsMigration,
   },
 ];

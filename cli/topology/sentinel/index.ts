@@ -20,9 +20,11 @@ import {
   INTERNAL_USERS,
   revisedRows,
 } from './changes';
+import { readLoweredPods } from './min-replicas';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { HAS_SENTINEL } from './shape';
+import { listSourceSteps, readSourceSteps } from './source-steps';
 import { readStatus, type SentinelStatus } from './status';
 import { summarize } from './summary';
 import { planSwitchover, switchOver } from './switchover';
@@ -69,6 +71,9 @@ export const sentinel: Topology<SentinelStatus> = {
   conversion,
   dataTransfer,
   changeSteps,
+  readLoweredPods,
+  readSurroundingSteps: readSourceSteps,
+  listPrecautions: listSourceSteps,
   accessRequirements,
   describeConnection,
   internalUsers: INTERNAL_USERS,

@@ -1,19 +1,22 @@
 // The steps for the source of a migration, such as a Helm chart's Redis. They keep its Services away
 // from the new pods, and its pods behind their NetworkPolicy.
 
-import { INSTANCE_LABEL, RELEASE_LABEL } from '../../lib/internal';
-import { guide } from '../command-lines';
+import { INSTANCE_LABEL, RELEASE_LABEL } from '../../../lib/internal';
+import { guide } from '../../command-lines';
 import {
+  filterKind,
   hasReleaseLabel,
+  ignoreFailure,
   type Kubectl,
   type KubeObject,
   type NetworkPolicy,
   type Service,
   selects,
-} from '../kube';
-import type { RenderedRelease } from '../release';
-import { kubectlAction } from '../topology';
-import { prerequisite, type Step } from './steps';
+} from '../../kube';
+import type { RenderedRelease } from '../../release';
+import { endsMigration, isMigrating, kubectlAction, prerequisite } from '../change';
+import type { Step } from '../step-types';
+import type { Change } from '../topology';
 
 /** Bitnami's pods have this label, and a release in a migration is never installed with Helm. */
 const HELM_LABEL = { 'app.kubernetes.io/managed-by': 'Helm' };
@@ -21,24 +24,43 @@ const HELM_LABEL = { 'app.kubernetes.io/managed-by': 'Helm' };
 const isOfHelm = (labels: Record<string, string>) => selects({ matchLabels: HELM_LABEL }, labels);
 
 /** In place of the steps below, if the source's objects cannot be read. */
-export const CHECK_SOURCE_SERVICES = prerequisite(
+const CHECK_SOURCE_SERVICES = prerequisite(
   "If the source's Services would also select the new pods, limit them to the old ones. " +
     `See ${guide('move-a-running-redis/1-start-replication')}.`,
 );
-export const CHECK_SOURCE_POLICY = prerequisite(
+const CHECK_SOURCE_POLICY = prerequisite(
   'If this replaces the NetworkPolicy of the source, keep a copy for the old pods. ' +
     `See ${guide('move-a-running-redis/3-switch-the-services')}.`,
 );
+
+export async function readSourceSteps(
+  kubectl: Kubectl,
+  release: RenderedRelease,
+  change: Change | undefined,
+  installed: readonly KubeObject[],
+): Promise<Step[]> {
+  if (isMigrating(release)) {
+    const steps = await readServiceSteps(kubectl, release).catch(ignoreFailure('forbidden'));
+    return steps ?? [CHECK_SOURCE_SERVICES];
+  }
+  if (change === undefined || !endsMigration(change)) return [];
+  return filterKind(installed, 'NetworkPolicy')
+    .filter((policy) => !hasReleaseLabel(policy))
+    .map((policy) => copyPolicyStep(release, policy));
+}
+
+/** Two files do not show the source, so these steps are up to the user. */
+export function listSourceSteps(release: RenderedRelease, change: Change | undefined): Step[] {
+  if (change === undefined) return isMigrating(release) ? [CHECK_SOURCE_SERVICES] : [];
+  return endsMigration(change) ? [CHECK_SOURCE_POLICY] : [];
+}
 
 /**
  * Bitnami's `redis-headless` selects only a name and an instance. A release of the same name has
  * both labels, and can never drop them, because a StatefulSet's selector is immutable. So the old
  * Service gets a narrower selector, or its clients would reach replicas that reject their writes.
  */
-export async function readServiceSteps(
-  kubectl: Kubectl,
-  release: RenderedRelease,
-): Promise<Step[]> {
+async function readServiceSteps(kubectl: Kubectl, release: RenderedRelease): Promise<Step[]> {
   const memberLabels = release.statefulSet.spec.template.metadata?.labels ?? {};
   const [services, pods] = await Promise.all([kubectl.list('services'), kubectl.list('pods')]);
   const otherPods = pods.filter((pod) => !hasReleaseLabel(pod));
@@ -84,7 +106,7 @@ function manualStep({ metadata }: Service): Step {
  * migration overwrites the source's. The source's pods still have all data, so a copy of their
  * policy, `redis-source`, protects them until they are removed.
  */
-export function copyPolicyStep({ name }: RenderedRelease, policy: NetworkPolicy): Step {
+function copyPolicyStep({ name }: RenderedRelease, policy: NetworkPolicy): Step {
   const { apiVersion, kind, metadata, spec } = policy;
   const notOfRelease = { key: RELEASE_LABEL, operator: 'DoesNotExist' };
   const matchExpressions = [...(spec.podSelector?.matchExpressions ?? []), notOfRelease];
