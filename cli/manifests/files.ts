@@ -8,11 +8,14 @@ import { readInput } from '../files';
 import {
   checkIdentity,
   compareNames,
+  filterKind,
   findPodSpec,
   firstStatefulSets,
   hasReleaseLabel,
   type KubeObject,
+  objectTitle,
   qualifiedTitle,
+  type StatefulSet,
 } from '../kube';
 import {
   expandLists,
@@ -23,6 +26,7 @@ import {
   renderObjects,
   YamlFileError,
 } from '../release-file';
+import { printable } from '../untrusted-text';
 import { checkNewConfigMaps } from './hashed-config-maps';
 import { checkHasConfigMaps, checkNotLive, restoreManifests } from './live-objects';
 
@@ -180,7 +184,21 @@ function parseObjects({ path, documents = [] }: InputFile, isOld: boolean): Kube
   const declared = isOld ? restoreManifests(path, named) : named;
   checkNotLive(path, declared);
   for (const object of declared) checkIdentity(object);
+  for (const set of filterKind(declared.filter(hasReleaseLabel), 'StatefulSet'))
+    checkReplicas(path, set);
   return declared;
+}
+
+/** A template or a patch easily writes `"3"`, which would look like another number of members. */
+function checkReplicas(path: string, set: StatefulSet): void {
+  const replicas = set.spec?.replicas ?? 1;
+  if (Number.isInteger(replicas)) return;
+  throw new CommandError(
+    printable(
+      `${path}: spec.replicas of the ${objectTitle(set)} is ${JSON.stringify(replicas)}, which ` +
+        'Kubernetes rejects; write a whole number, without quotes',
+    ),
+  );
 }
 
 /** @throws CommandError if two files declare the same object of a release */

@@ -123,6 +123,19 @@ describe('diff reads manifests as', () => {
   });
 });
 
+test.each(['"3"', 'three', '2.5'])('replicas: %s is refused for its type', async (value) => {
+  const { output = '' } = await synth('members: 3');
+  const edited = saved(output.replace(/^ {2}replicas: 3$/m, `  replicas: ${value}`));
+  for (const files of [
+    [saved(output), edited],
+    [edited, saved(output)],
+  ]) {
+    const { code, stderr } = await run(['diff', ...files]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(edited)]);
+    expect(stderr).toContain('spec.replicas');
+  }
+});
+
 test('a file mode is octal in release files, values and manifests', async () => {
   const volume = '[{ name: x, secret: { secretName: x, defaultMode: 0400 } }]';
   const { output = '' } = await synth(`pod: { volumes: ${volume} }`);
