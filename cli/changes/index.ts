@@ -6,6 +6,7 @@ export { type Client, findReconnected, findUnfinished } from './client-steps';
 export * from './commands';
 export * from './crds';
 export * from './dry-run';
+export { checkKeptClaims, describeKeptClaims, listKeptClaims } from './existing-claims';
 export * from './group';
 export * from './peers';
 export * from './plan';

@@ -1,7 +1,7 @@
 // The whole plan for one release: its own steps (steps.ts), and between them those for the user's
 // workloads and for the objects that it no longer has. `diff` prints this, and `apply` runs it.
 
-import { difference, intersection } from 'es-toolkit/array';
+import { difference, intersection, partition } from 'es-toolkit/array';
 import { guide } from '../command-lines';
 import {
   filterDeclared,
@@ -18,7 +18,7 @@ import { BROKEN_URL_PAGE, type RenderedRelease } from '../release';
 import { type Action, type Change, replacesPods, selectTopology } from '../topology';
 import { type Client, orderClients } from './client-steps';
 import { type Plan, splitByGroup } from './plan';
-import { deleteActions, type Phase, prerequisite, type Step } from './steps';
+import { deleteActions, isPrerequisite, type Phase, prerequisite, type Step } from './steps';
 import { stopsAll } from './table';
 import { listDeletions } from './verdict';
 import { listLostUrls } from './workloads';
@@ -42,13 +42,15 @@ interface Work {
 
 export function scheduleSteps({ release, steps, plan, clients, leftovers }: Work): Schedule {
   const inPhase = (phase: Phase) => steps.filter((step) => step.phase === phase);
+  const [prerequisites, preparations] = partition(inPhase('prepare'), isPrerequisite);
   const reconnect = orderClients(release, clients, plan);
   const losses = plan ? listDeletions(plan) : [];
   return {
     steps: [
       ...losses.map((loss) => prerequisite(`Check that you accept this loss: ${loss}.`)),
       ...clients.flatMap(describeLostUrls).map(prerequisite),
-      ...inPhase('prepare'),
+      ...prerequisites,
+      ...preparations,
       ...reconnect.before,
       ...(plan ? availabilitySteps(plan) : []),
       ...inPhase('change'),

@@ -281,6 +281,22 @@ is_not_applied() {
   [ "$descriptor" != "$2" ] || [ "$replicas" -gt "$3" ]
 }
 
+# may_adopt_claims STATEFULSET PVC...: whether it has no PVCs yet, and one of these may exist.
+may_adopt_claims() {
+  template=$(field "statefulset/$1" '{.spec.volumeClaimTemplates[*].metadata.name}') || exit
+  [ -z "$template" ] || return 1
+  shift
+  claims=$(kube get pvc "$@" --ignore-not-found -o name) || return 0
+  [ -n "$claims" ]
+}
+
+# may_exec
+may_exec() {
+  if kube auth can-i create pods --subresource=exec > /dev/null; then return 0; fi
+  echo 'warning: this step is left out, because you may not run commands in pods' >&2
+  return 1
+}
+
 # is_server_side FLAG...: whether these manifests were deployed with a server-side apply.
 is_server_side() {
   managers=$(kubectl get "$@" --ignore-not-found --show-managed-fields \

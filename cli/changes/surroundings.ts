@@ -1,11 +1,12 @@
-// The steps for what surrounds a release, and is in no manifest: its namespace, the store of its
-// backups, and what its topology adds.
+// The steps for what surrounds a release, and is in no manifest: its namespace, PVCs that exist
+// already, the store of its backups, and what its topology adds.
 
 import { difference, filterAsync } from 'es-toolkit/array';
 import { hasReleaseLabel, type Kubectl, type KubeObject } from '../kube';
 import type { RenderedRelease } from '../release';
 import { selectTopology } from '../topology';
 import { backupClaimStep, listBackupClaims, testBackupSteps } from './backup-steps';
+import { listClaimSteps, readClaimSteps } from './existing-claims';
 import type { Plan } from './plan';
 import { listActions, type Step } from './steps';
 
@@ -31,7 +32,7 @@ export function namespaceStep(name: string): Step {
 
 /**
  * @param kubectl scoped to the release's namespace
- * @param installed the release's objects and pods, and the objects that its manifests replace
+ * @param installed the release's objects, pods and PVCs, and the objects that its manifests replace
  */
 export async function readSurroundingSteps(
   kubectl: Kubectl,
@@ -44,6 +45,7 @@ export async function readSurroundingSteps(
   const topology = selectTopology(release.descriptor);
   const ownSteps = await topology.readSurroundingSteps?.(kubectl, release, plan?.change, installed);
   return [
+    ...(await readClaimSteps(kubectl, release, plan, installed)),
     ...(ownSteps ?? []),
     ...missingClaims.map((name) => backupClaimStep(release, name)),
     ...testBackupSteps(release, installed.filter(hasReleaseLabel)),
@@ -56,6 +58,7 @@ export function listSurroundingSteps({ release, plan, others }: Surroundings): S
   const oldClaims = before ? listBackupClaims(before, []) : [];
   const newClaims = difference(listBackupClaims(release, others), oldClaims);
   return [
+    ...listClaimSteps(release, plan),
     ...(selectTopology(release.descriptor).listPrecautions?.(release, plan?.change) ?? []),
     ...newClaims.map((name) => backupClaimStep(release, name)),
     ...testBackupSteps(release, before?.objects ?? []),

@@ -1,5 +1,5 @@
 // `uninstall` keeps the members' PVCs, and records on them which settings wrote their data. When
-// the release is installed again, `apply` compares its settings with that record.
+// the release is installed again, `apply` and `diff` compare its settings with that record.
 
 import { isOlder, parseVersion } from '../../lib/internal';
 import type { Claim } from '../kube';
@@ -8,8 +8,6 @@ import { type RenderedRelease, toEngine } from './rendered-release';
 
 /** On the PVCs that `uninstall` keeps: the settings that wrote their data, as JSON. */
 export const DATA_ANNOTATION = 'cdk8s-redis-ha/data-settings';
-
-/** How many databases a server has if redis.conf does not say. */
 
 /** The settings that decide whether a server can load existing files. */
 export interface DataSettings {

@@ -129,8 +129,8 @@ export interface StepType<Input, Subject = Input> {
   readonly holdsRollout?: boolean;
   /** Whether it makes the release take over from the source of its migration. */
   readonly endsMigration?: boolean;
-  /** What a script checks first, for a step that would do harm if it ran again. */
-  readonly onlyIf?: 'at-rest' | 'not-applied' | 'pods-are-outdated';
+  /** What a script checks first, mostly for a step that would do harm if it ran again. */
+  readonly onlyIf?: 'at-rest' | 'may-exec' | 'not-applied' | 'pods-are-outdated';
   /** The kind that it deletes for the apply to recreate. A script checks that this is still needed. */
   readonly recreates?: 'Job' | 'Service' | 'StatefulSet';
   /** Whether the user of a script may skip it, because a change that repairs a release must. */
@@ -150,4 +150,6 @@ export interface Step extends Omit<StepType<never>, 'text' | 'actions' | 'isNeed
   readonly phase: Phase;
   readonly text: string;
   readonly actions: readonly Action[];
+  /** For a manual step that a script asks for only if this StatefulSet would adopt such a PVC. */
+  readonly adopts?: { readonly group: string; readonly claims: readonly string[] };
 }

@@ -6,11 +6,13 @@ import {
   type Changes,
   checkCapacity,
   checkCrds,
+  checkKeptClaims,
   checkPermissions,
   findAvailabilityRisks,
   findKeptServiceSettings,
   listCreatedObjects,
   listInstallSteps,
+  listKeptClaims,
   listLeftovers,
   listTexts,
   prerequisite,
@@ -31,7 +33,6 @@ import { listReleases, releaseSelector } from '../../release';
 import { endsMigration, selectTopology } from '../../topology';
 import { checkGroups } from './checks';
 import type { Context } from './context';
-import { existingClaimSteps, firstClaimSteps } from './existing-claims';
 import { isUpToDate, observeRelease } from './observation';
 import { type OwnObjects, ownObjectSteps } from './own-objects';
 import { checkReferences, namespaceSteps } from './references';
@@ -47,7 +48,7 @@ export interface ApplyPlan {
   /** The user's workloads that cannot connect for a while. */
   readonly lockedOut?: readonly KubeObject[];
   /** The existing PVCs whose data an install starts with. */
-  readonly reusedClaims: readonly Claim[];
+  readonly keptClaims: readonly Claim[];
   /** The steps that are up to the user once the others are done. */
   readonly afterward: readonly Step[];
 }
@@ -80,13 +81,10 @@ export async function planApply(
   const hasNamespace = !declaresNamespace && createNamespace.length === 0;
   const observation = await observeRelease(context, manifests, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
-  if (plan?.verdict === 'impossible')
-    return { changes, steps: [], reusedClaims: [], afterward: [] };
+  if (plan?.verdict === 'impossible') return { changes, steps: [], keptClaims: [], afterward: [] };
 
-  const isInstall = plan === undefined;
-  const checkExistingClaims = isInstall
-    ? await existingClaimSteps(context, running)
-    : await firstClaimSteps(context, plan);
+  const keptClaims = listKeptClaims(release, plan, running);
+  await checkKeptClaims(release, keptClaims, context.force);
   // Only the result of the dry run compares with the objects on the cluster.
   const surroundings = { release: listReleases(after)[0], plan, others: prerequisites };
   const surrounding = await readSurroundingSteps(kubectl, surroundings, [...before, ...running]);
@@ -108,7 +106,6 @@ export async function planApply(
   });
   const afterward = schedule.steps.filter(({ phase }) => phase === 'afterward');
   const steps = [
-    ...checkExistingClaims,
     // A migration is meant to end by replacing the objects of its source, whose data it has copied.
     ...(plan && endsMigration(plan.change) ? [] : takeoverSteps(changes)),
     ...findKeptServiceSettings(before, manifests).map(prerequisite),
@@ -127,7 +124,7 @@ export async function planApply(
     steps,
     moreDataRisks: listTexts(risks, 'dataRisk'),
     lockedOut: schedule.lockedOut,
-    reusedClaims: isInstall ? groups.flatMap((group) => group.claims) : [],
+    keptClaims,
     afterward,
   };
 }

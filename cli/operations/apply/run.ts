@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   describeCost,
+  describeKeptClaims,
   formatCommands,
   formatEffects,
   formatLosses,
@@ -19,7 +20,7 @@ import {
 } from '../../changes';
 import { cliCommand, guide } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
-import { deletesItsClaims, objectNames } from '../../kube';
+import { deletesItsClaims } from '../../kube';
 import { type Problem, type RenderedRelease, waitUntilAvailable } from '../../release';
 import type { Session } from '../../session';
 import { selectTopology } from '../../topology';
@@ -77,7 +78,7 @@ export async function applyRelease(
     );
   }
   if (hasWork) {
-    print(formatPlan(plan));
+    print(formatPlan(release, plan));
     const isConfirmed = await confirmPlan(
       context,
       plan,
@@ -107,7 +108,10 @@ export async function applyRelease(
 
 const listStepTexts = ({ steps }: ApplyPlan) => steps.map(({ text }) => text);
 
-function formatPlan({ changes, steps, moreDataRisks, lockedOut, reusedClaims }: ApplyPlan): string {
+function formatPlan(
+  release: RenderedRelease,
+  { changes, steps, moreDataRisks, lockedOut, keptClaims }: ApplyPlan,
+): string {
   const effects = formatEffects(changes);
   const showsSteps = effects === '' || steps.some(({ isRoutine }) => !isRoutine);
   const text = paragraphs(
@@ -117,9 +121,7 @@ function formatPlan({ changes, steps, moreDataRisks, lockedOut, reusedClaims }: 
         ...formatLosses(listFindings(changePlan)),
       ].join('\n'),
     ),
-    reusedClaims.length > 0
-      ? `The release starts with the data on ${objectNames(reusedClaims)}.`
-      : '',
+    describeKeptClaims(release, keptClaims),
     effects || 'The settings do not change.',
     ...changes.plans.map(formatNotes),
     showsSteps ? section('Steps:', steps.map(numberedStep)) : '',

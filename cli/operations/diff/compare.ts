@@ -47,7 +47,6 @@ import {
   isUpdating,
   type Kubectl,
   type KubeObject,
-  objectNames,
   type Pair,
   pairObjects,
   qualifiedTitle,
@@ -81,8 +80,8 @@ export interface Comparison {
   readonly applications: readonly Pair[];
   /** The user's objects that are new or changed, or that could not be compared. */
   readonly unapplied: readonly KubeObject[];
-  /** The installed releases with an unfinished update, such as `redis in shop`. */
-  readonly updating: readonly string[];
+  /** What the user should know of the cluster, although it speaks against nothing. */
+  readonly notes: readonly string[];
   /** The steps for what surrounds each release, by its title. */
   readonly surrounding: ReadonlyMap<string, readonly Step[]>;
   /** The namespaces that the steps create. */
@@ -142,7 +141,7 @@ export function diffFiles(before: Manifests, after: Manifests): Comparison {
     clients,
     applications,
     unapplied,
-    updating: [],
+    notes: [],
     surrounding,
     newNamespaces: [],
     findings,
@@ -210,12 +209,12 @@ export async function diffCluster(
     ...(await findPruningRisks(kubectl, before, after)),
     ...findTakeoverRisks(changes),
     ...findKeptServiceSettings(before, manifests),
-    ...newReleases.flatMap(findReusedClaimRisks),
     ...(allowNew ? [] : await findRenameRisks(kubectl, newReleases, after)),
   ]);
   findings.push(...toUrlFindings(await readBrokenUrls(kubectl, listClients(input), input.others)));
   findings.push(...changes.plans.flatMap((plan) => listFindings(plan, applications)));
   const surrounding = new Map<string, readonly Step[]>();
+  const notes = listUpdating(groups).map((title) => `An update of ${title} has not finished.`);
   for (const { release, plan } of listPossible(after, changes)) {
     const cluster = { before, groups, changes, newNamespaces };
     const found = await inspectSurroundings(
@@ -225,6 +224,7 @@ export async function diffCluster(
     );
     surrounding.set(release.title, found.steps);
     findings.push(...found.findings);
+    notes.push(found.note);
   }
   const policies = await readClientPolicies(kubectl, listClients(input));
   for (const plan of listPossiblePlans(changes)) {
@@ -236,14 +236,13 @@ export async function diffCluster(
   const unapplied = await filterUnapplied(kubectl, input.others);
   const clients = findClients(applications, before, input, unapplied, changes);
   findings.push(...findOrderFindings(changes, clients));
-  const updating = listUpdating(groups);
   return {
     changes,
     installed: before,
     clients,
     applications,
     unapplied,
-    updating,
+    notes,
     surrounding,
     newNamespaces,
     findings,
@@ -390,15 +389,6 @@ async function findPruningRisks(
         `${findSyncUnit(set)}, but is not in this file. A sync with pruning deletes it. If it ` +
         'is in another file, compare the whole directory.',
     );
-}
-
-function findReusedClaimRisks({ release, objects }: GroupOnCluster): string[] {
-  const claims = release.filterAllClaims(objects);
-  if (claims.length === 0) return [];
-  return [
-    `An earlier install of ${release.title} left ${objectNames(claims)}. With other settings than ` +
-      `it had, their data can be lost: see ${guide('operate/uninstall')}.`,
-  ];
 }
 
 /**

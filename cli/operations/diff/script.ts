@@ -121,21 +121,22 @@ function formatStep(step: Step, number: number, procedure: Procedure): string {
   const text = step.text.replaceAll('\n', ' ');
   const instruction = quoteForShell([text, ...commands].join(' '));
   if (step.phase === 'afterward') return `printf '\\nStill to do: %s\\n' ${instruction}`;
-  if (step.isManual) return `up_to_you ${number} ${instruction}`;
   const condition = formatCondition(step, procedure);
+  if (step.isManual) return [...condition, `up_to_you ${number} ${instruction}`].join(' &&\n  ');
   const test = [`step ${number} ${quoteForShell(text)}`, ...condition].join(' &&\n  ');
   return [`if ${test}; then`, ...indent(commands), 'fi'].join('\n');
 }
 
-/** Empty for a step that can always run again. */
+/** Empty for a step that is always due. */
 function formatCondition(
-  { onlyIf, recreates }: Step,
+  { onlyIf, recreates, adopts }: Step,
   { releases: [release], scope }: Procedure,
 ): string[] {
   const { name, namespace, group, groups, members, statefulSet } = release;
   const names = groups.map((each) => each.group);
   if (recreates && scope)
     return [formatScopeCall(['is_refused', recreates, name], scope, namespace)];
+  if (adopts) return [commandLine('may_adopt_claims', adopts.group, ...adopts.claims)];
   switch (onlyIf) {
     case undefined:
       return [];
@@ -145,6 +146,8 @@ function formatCondition(
     }
     case 'pods-are-outdated':
       return [commandLine('has_outdated_pods', ...names)];
+    case 'may-exec':
+      return ['may_exec'];
     case 'at-rest':
       return [commandLine('is_at_rest', ...names)];
   }

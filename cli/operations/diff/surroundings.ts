@@ -4,13 +4,16 @@
 import {
   type Changes,
   checkCapacity,
+  checkKeptClaims,
   checkPermissions,
+  describeKeptClaims,
   type Finding,
   type GroupOnCluster,
   listActions,
   listChangedWorkloads,
   listCreatedObjects,
   listGeneratedKeys,
+  listKeptClaims,
   readSurroundingSteps,
   type Step,
   type Surroundings,
@@ -42,7 +45,7 @@ export async function inspectSurroundings(
   anywhere: Kubectl,
   surroundings: Surroundings,
   { before, groups, changes, newNamespaces }: Cluster,
-): Promise<{ steps: Step[]; findings: Finding[] }> {
+): Promise<{ steps: Step[]; findings: Finding[]; note: string }> {
   const { release, plan, others } = surroundings;
   const kubectl = anywhere.in(release.namespace);
   const ownGroups = groups.filter((group) => group.release.title === release.title);
@@ -59,6 +62,8 @@ export async function inspectSurroundings(
     changes,
   );
 
+  const keptClaims = listKeptClaims(release, plan, running);
+  warnings.push(...(await describeRefusal(release, checkKeptClaims(release, keptClaims))));
   if (ownGroups.length > 0) {
     const observed = ownGroups.map((group) => toGroup(group, changes));
     warnings.push(...(await describeRefusal(release, checkCapacity(kubectl, observed))));
@@ -73,7 +78,7 @@ export async function inspectSurroundings(
   }
   const findings = toFindings('warning', warnings, plan);
   if (preparations.length > 0 || isInNewNamespace) findings.push({ kind: 'steps', plan });
-  return { steps, findings };
+  return { steps, findings, note: describeKeptClaims(release, keptClaims) };
 }
 
 /** Empty if the check passes. */

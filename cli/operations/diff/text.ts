@@ -55,21 +55,19 @@ export function formatDiff(comparison: Comparison, input: Manifests): string {
 
 /** The verdicts, and what changes. */
 export function formatSummary(comparison: Comparison, input: Manifests): string {
-  const { changes, findings, updating } = comparison;
+  const { changes, findings, notes } = comparison;
   const qualifier = chooseQualifier(comparison, input);
   const report = { ...comparison, input, qualifier };
   const plans = changes.plans.filter((plan) => isAffected(plan, report));
-  const unfinishedUpdates = updating.map((title) => `An update of ${title} has not finished.`);
   const effects = formatEffects(changes, qualifier);
   const isUnchanged = plans.length === 0 && findings.length === 0 && effects === '';
-  if (isUnchanged)
-    return paragraphs('No change for any release in the input.', ...unfinishedUpdates);
+  if (isUnchanged) return paragraphs('No change for any release in the input.', ...notes);
   return paragraphs(
     // The headline of the only affected release already covers all findings.
     plans.length === 1 ? '' : formatHeadline('the whole input', findings),
     ...plans.map((plan) => formatVerdict(plan, report)),
     ...formatWarnings(findings, undefined),
-    ...unfinishedUpdates,
+    ...notes,
     effects,
     formatScripts(input.manifests, qualifier),
   );

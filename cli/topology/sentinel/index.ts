@@ -20,7 +20,7 @@ import {
   INTERNAL_USERS,
   revisedRows,
 } from './changes';
-import { readLoweredPods } from './min-replicas';
+import { listMinReplicasSteps, readLoweredPods } from './min-replicas';
 import { findPlacementWarnings } from './problems';
 import { planPromotion, promote } from './promotion';
 import { HAS_SENTINEL } from './shape';
@@ -73,7 +73,10 @@ export const sentinel: Topology<SentinelStatus> = {
   changeSteps,
   readLoweredPods,
   readSurroundingSteps: readSourceSteps,
-  listPrecautions: listSourceSteps,
+  listPrecautions: (release, change) => [
+    ...listSourceSteps(release, change),
+    ...(change ? listMinReplicasSteps(change) : []),
+  ],
   accessRequirements,
   describeConnection,
   internalUsers: INTERNAL_USERS,

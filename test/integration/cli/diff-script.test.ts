@@ -34,6 +34,12 @@ const render = ({ user, ...props }: Revision) =>
     new Redis(chart, 'redis', props).connect(addWeb(chart), { user });
   });
 
+const renderAll = (releases: Record<string, RedisProps>) =>
+  synthesize((app) => {
+    const chart = new Chart(app, 'shop', { namespace: 'shop' });
+    for (const [name, props] of Object.entries(releases)) new Redis(chart, name, props);
+  });
+
 const writeScript = (from: Revision, to: Revision) => writeScriptFor(render(from), render(to));
 
 async function writeScriptFor(before: string, after: string): Promise<void> {
@@ -64,6 +70,7 @@ const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
 test.each<[Revision, Revision]>([
   [{}, { ...WITH_USER, ...inClass('fast') }],
   [{ ...WITH_USER, members: 5 }, { backup }],
+  [{}, { members: 5 }],
   [
     { engine: Engine.redis('7.2'), backup },
     { auth: Auth.fromSecret('other'), masterName: 'x', backup },
@@ -173,6 +180,22 @@ describe.each(['dash', 'bash', 'busybox sh'])('in %s', (shell) => {
     expect([status, deleted]).toEqual([0, ['data-redis-0', 'data-redis-1']]);
   });
 
+  test.each([
+    ['no PVC exists', '', 0],
+    ['a PVC exists', `*'get pvc '*data-redis-2*) echo found ;;`, 2],
+    ['PVCs cannot be read', `*'get pvc '*) exit 1 ;;`, 2],
+    [
+      'an earlier run has installed it',
+      `*'get pvc '*|*statefulset/redis*ClaimTemplates*) echo found ;;`,
+      0,
+    ],
+  ])('before an install from two files, it looks for PVCs: %s', async (_, answers, expected) => {
+    await writeScriptFor(renderAll({ other: {} }), renderAll({ other: {}, redis: {} }));
+    const { status, changes, stdout } = runScript(shell, answers);
+    expect([status, changes.length === 0]).toEqual([expected, expected === 2]);
+    expect(runScript(shell, answers, ...(stdout.match(/\d+(?=\n$)/) ?? [])).status).toBe(0);
+  });
+
   test('text from the manifests stays text', async () => {
     const annotations = { note: "a'\ntouch hostile\n$(touch hostile) `touch hostile`" };
     await writeScript(
@@ -192,15 +215,37 @@ test('a removed object is deleted in its own namespace', async () => {
 
 test("a migration waits until the user has seen to the source's Services and policy", async () => {
   const migration = { from: ExternalRedis.server({ host: 'redis.example.org' }) };
-  const renderAll = (releases: Record<string, RedisProps>) =>
-    synthesize((app) => {
-      const chart = new Chart(app, 'shop', { namespace: 'shop' });
-      for (const [name, props] of Object.entries(releases)) new Redis(chart, name, props);
-    });
   await writeScriptFor(renderAll({ other: {} }), renderAll({ other: {}, redis: { migration } }));
   expect(readManualSteps()).toContain('Services');
   await writeScriptFor(renderAll({ redis: { migration } }), renderAll({ redis: {} }));
   expect(readManualSteps()).toContain('NetworkPolicy');
+});
+
+describe('from two files, a scale-down may have been abandoned', () => {
+  const listRestored = (answers?: string) => {
+    const { status, calls } = runScript('sh', answers);
+    return [status, ...(calls.match(/(?<=exec )\S+(?= .*SET min-replicas-to-write 2$)/gm) ?? [])];
+  };
+
+  test.each([3, 5])('so min-replicas-to-write is restored, from %i members to 5', async (from) => {
+    await writeScript({ members: from }, { members: 5 });
+    expect(listRestored()).toEqual(expect.arrayContaining([0, 'redis-0', 'redis-1', 'redis-2']));
+  });
+
+  test('which an account that may not do so is told', async () => {
+    await writeScript({ members: 5 }, { members: 5 });
+    const denial = '*can-i*) exit 1 ;;';
+    expect(listRestored(denial)).toEqual([0]);
+    expect(runScript('sh', denial).stderr).not.toBe('');
+  });
+
+  test.each<[Revision, Revision]>([
+    [{}, {}],
+    [{ members: 5 }, { members: 5, redisConfig: { hz: 20 } }],
+  ])('unless that is impossible, or all pods restart: %j to %j', async (from, to) => {
+    await writeScript(from, to);
+    expect(runScript('sh').calls).not.toContain('min-replicas-to-write');
+  });
 });
 
 test('from two files, only a new store gets a PVC and a first backup', async () => {

@@ -1,26 +1,21 @@
 // `diff` prints the plan that `apply` runs, and its script makes the same changes.
 
 import '../../support/cli/apply'; // first, because it mocks modules of the command line
-import { writeFileSync } from 'node:fs';
-import { stringify } from 'yaml';
-import { run } from '../../../cli';
 import {
   addForeign,
   apply,
   BACKUPS,
-  BASE,
   CACHE,
   calls,
   cluster,
   DOUBLED,
+  diff,
   EMPTY_DIR,
-  file,
   flat,
   inClass,
   install,
   installMigration,
   interrupt,
-  rendered,
   SNAPSHOTS,
   SOURCE,
   sabotage,
@@ -29,12 +24,6 @@ import {
 } from '../../support/cli/apply';
 import { failed, forbidden } from '../../support/cli/kubectl';
 import { runWithStub } from '../../support/cli/script';
-
-async function diff(settings: object, ...flags: string[]) {
-  writeFileSync(file, stringify({ ...BASE, namespace: 'shop', ...settings }));
-  const { output = '', stderr = '', code = 0 } = await run(['diff', await rendered(), ...flags]);
-  return { output, stderr, code };
-}
 
 async function expectSamePlan(settings: object, ...flags: string[]): Promise<void> {
   const { output = '' } = await succeed(settings, ['--dry-run', '--output=json', ...flags]);
@@ -170,6 +159,33 @@ describe('new backups', () => {
       code: 0,
       output: expect.stringContaining('backup create redis'),
     });
+  });
+});
+
+describe('a PVC of another owner stops both tools before any change', () => {
+  async function expectStop(): Promise<void> {
+    addForeign('PersistentVolumeClaim', 'data-redis-1');
+    await expectSamePlan({});
+    const { status, changes, stdout } = await runScript({});
+    expect([status, changes]).toEqual([2, []]);
+    expect(stdout).toContain('data-redis-1');
+  }
+
+  test('at an install', () => expectStop());
+
+  test('at a move from emptyDirs', async () => {
+    await install(EMPTY_DIR);
+    await expectStop();
+  });
+
+  test('if the user may not list PVCs, so that there may be one', async () => {
+    sabotage.override = ({ line }) =>
+      line === 'get persistentvolumeclaims --output=json' &&
+      forbidden('list', 'persistentvolumeclaims');
+    const found = `*'get pvc '*data-redis-1*) echo found ;;`;
+    expect(await runScript({}, found)).toMatchObject({ status: 2, changes: [] });
+    expect((await apply()).code).toBe(2);
+    expect(cluster.writes).toEqual([]);
   });
 });
 

@@ -4,12 +4,16 @@ import {
   apply,
   cluster,
   DOUBLED,
+  diff,
+  flat,
   install,
   interrupt,
   SNAPSHOTS,
+  SOURCE,
   sabotage,
   sized,
 } from '../../support/cli/apply';
+import { runWithStub } from '../../support/cli/script';
 
 async function uninstall() {
   sabotage.override = () => {
@@ -20,12 +24,19 @@ async function uninstall() {
   sabotage.override = undefined;
 }
 
+async function runScript(settings: object) {
+  const { status, changes } = runWithStub((await diff(settings, '--script')).output, 'sh');
+  return { status, hasApplied: changes.some((line) => line.startsWith('apply')) };
+}
+
 test('an uninstall during an update does not vouch for the settings of the data', async () => {
   await install();
   await interrupt(SNAPSHOTS, /^apply/);
   cluster.tick();
   await uninstall();
   expect((await apply(SNAPSHOTS)).stderr).toContain('add --checked');
+  expect((await diff(SNAPSHOTS)).code).toBe(2);
+  expect(await runScript(SNAPSHOTS)).toEqual({ status: 2, hasApplied: false });
 });
 
 test('a reinstall waits for its members before it replaces their volumes', async () => {
@@ -46,10 +57,18 @@ test.each<[object, RegExp | undefined]>([
   [{ redisConfig: { 'rename-command FLUSHALL': '' } }, /disabled commands/],
   [{ modules: ['JSON'] }, /modules/],
   [{ pod: { securityContext: { runAsUser: 1001 } } }, /user ID/],
+  [{ members: 1 }, /data-redis-1, data-redis-2 held/],
+  [{ migration: SOURCE }, /overwrite/],
 ])('a reinstall with %j is compared with the kept data', async (settings, refusal) => {
   await install();
   await uninstall();
+  const compared = await diff(settings);
+  expect([compared.code, flat(compared.output)]).toEqual([
+    refusal ? 2 : 0,
+    expect.stringMatching(refusal ?? /data-redis-0/),
+  ]);
+  expect(await runScript(settings)).toEqual({ status: compared.code, hasApplied: !refusal });
   const { code, stderr } = await apply(settings);
   expect(code).toEqual(refusal && 2);
-  expect(stderr).toEqual(expect.stringMatching(refusal ?? /Install redis/));
+  expect(flat(stderr)).toEqual(expect.stringMatching(refusal ?? /Install redis/));
 });

@@ -146,3 +146,10 @@ export async function installMigration(settings = {}): Promise<void> {
   cluster.add('Secret', 'redis', { data: { 'redis-password': btoa('old') } });
   await install({ migration: SOURCE, ...settings });
 }
+
+/** Compares the manifests for these settings with the cluster. */
+export async function diff(settings: object, ...flags: string[]) {
+  writeFileSync(file, stringify({ ...BASE, namespace: 'shop', ...settings }));
+  const { output = '', stderr = '', code = 0 } = await run(['diff', await rendered(), ...flags]);
+  return { output, stderr, code };
+}

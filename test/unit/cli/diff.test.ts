@@ -472,7 +472,7 @@ describe('with the cluster', () => {
         '^api-resources': 'statefulsets.apps\n',
         '^get statefulsets': withDefaults(JSON.stringify({ items })),
         '^get --ignore-not-found': '',
-        '^get pods': '',
+        '^get (pods|persistentvolumeclaims --output)': '',
         '^(apply|replace) --dry-run=server': withDefaults(input),
       };
       const [, answer] = Object.entries(all).find(([each]) => line.match(each)) ?? [];
