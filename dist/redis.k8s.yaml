@@ -938,7 +938,7 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-486dbf93
+                  name: redis-scripts-c8242377
               - configMap:
                   name: redis-config-204fca34
         - emptyDir:
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-486dbf93
+  name: redis-scripts-c8242377
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1415,7 +1415,7 @@ data:
 
     may_act() {
       if has_lost_network "$KNOCK_SECONDS"; then
-        kill "$SENTINEL_PID"
+        kill "$SENTINEL_PID" 2> /dev/null
         no_order 'this pod has lost its network' || return
       fi
       hears_majority "$(silent_peers "$LOCALHOST" "$MAX_PEER_SILENCE_MS")" ||
@@ -2530,7 +2530,6 @@ data:
 
     hand_over() {
       local replicas epoch deadline offset classes
-      configure hz 100 # notice SIGTERM within 10 ms, not 100
       GIVE_UP_AT=$((GIVE_UP_AT + COPY_SECONDS))
 
       # Speed: choose the moment, and prepare. Clients are still served.
@@ -2538,6 +2537,7 @@ data:
         log 'no other pod can be reached: ending Sentinel'
         redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
       fi
+      configure hz 100 # notice SIGTERM within 10 ms, not 100
       choose_moment
       replicas=$(list_answering)
       epoch=$(reserve_epoch)
@@ -2667,7 +2667,7 @@ data:
     CATCH_UP_WITHIN_MS=1500
     DECIDE_MS=2000
     OVERTIME_MS=900
-    DRAIN_MS=3000
+    DRAIN_MS=3200
     TILT_MS=3500
 
     # A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
@@ -2685,9 +2685,9 @@ data:
 
     # --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
 
-    # The timeout of each command.
+    # The timeout of each command. Linux repeats a lost connection attempt after up to 1.08 s.
     # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
-    REPLY_SECONDS=1
+    REPLY_SECONDS=1.15
 
     # The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
     POLL_SECONDS=0.01
@@ -2718,8 +2718,9 @@ data:
     # So for this long after such a failover, Sentinel waits for a master that hangs.
     COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
-    # A stopping master that reaches no other pod for this long has been deleted by force.
-    LOST_NETWORK_SECONDS=0.5
+    # A stopping master that reaches no other pod for this long has been deleted by force. Its hook
+    # then has about 0.7 s in all.
+    LOST_NETWORK_SECONDS=0.4
 
     # A stopping master keeps serving this long if its successor would have too few replicas.
     # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS

@@ -25,7 +25,7 @@ was_master_until_now() {
 
 may_act() {
   if has_lost_network "$KNOCK_SECONDS"; then
-    kill "$SENTINEL_PID"
+    kill "$SENTINEL_PID" 2> /dev/null
     no_order 'this pod has lost its network' || return
   fi
   hears_majority "$(silent_peers "$LOCALHOST" "$MAX_PEER_SILENCE_MS")" ||

@@ -85,7 +85,7 @@ NEVER_SECONDS=2000000
 CATCH_UP_WITHIN_MS=1500
 DECIDE_MS=2000
 OVERTIME_MS=900
-DRAIN_MS=3000
+DRAIN_MS=3200
 TILT_MS=3500
 
 # A master that hangs gets this long to answer its own pod, which then ends it. The leader of the
@@ -103,9 +103,9 @@ TIE_SECONDS=2
 
 # --- SPEED. A wrong value here makes an outage longer, or wastes CPU.
 
-# The timeout of each command.
+# The timeout of each command. Linux repeats a lost connection attempt after up to 1.08 s.
 # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
-REPLY_SECONDS=1
+REPLY_SECONDS=1.15
 
 # The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
 POLL_SECONDS=0.01
@@ -136,8 +136,9 @@ MAX_RETRIES=3
 # So for this long after such a failover, Sentinel waits for a master that hangs.
 COOLDOWN_MS=$((DOWN_AFTER_MS + 16000))
 
-# A stopping master that reaches no other pod for this long has been deleted by force.
-LOST_NETWORK_SECONDS=0.5
+# A stopping master that reaches no other pod for this long has been deleted by force. Its hook
+# then has about 0.7 s in all.
+LOST_NETWORK_SECONDS=0.4
 
 # A stopping master keeps serving this long if its successor would have too few replicas.
 # Requires: SPARE_REPLICA_SECONDS * 3 <= STOP_SECONDS

@@ -113,7 +113,6 @@ catch_up() {
 
 hand_over() {
   local replicas epoch deadline offset classes
-  configure hz 100 # notice SIGTERM within 10 ms, not 100
   GIVE_UP_AT=$((GIVE_UP_AT + COPY_SECONDS))
 
   # Speed: choose the moment, and prepare. Clients are still served.
@@ -121,6 +120,7 @@ hand_over() {
     log 'no other pod can be reached: ending Sentinel'
     redis "$LOCALHOST" -p 26379 SHUTDOWN > /dev/null
   fi
+  configure hz 100 # notice SIGTERM within 10 ms, not 100
   choose_moment
   replicas=$(list_answering)
   epoch=$(reserve_epoch)
