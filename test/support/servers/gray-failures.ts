@@ -1,4 +1,4 @@
-// Faults in which the master is neither up nor down, and the most that each may cost. Every fault
+// Faults in which the master is neither up nor down, and what each may cost. Every fault
 // ends by itself, and proves that it happened.
 
 import assert from 'node:assert/strict';
@@ -23,10 +23,14 @@ interface Scene {
 
 export interface GrayFailure {
   run(scene: Scene): Promise<unknown>;
-  /** The most changes of the master. */
+  /** The changes of the master. */
   readonly switches: number;
-  /** The most containers that restart. */
+  /** The containers that restart. */
   readonly restarts: number;
+  /** Whether it is just as right to keep the master, and to restart nothing. */
+  readonly mayKeepMaster?: boolean;
+  /** A master that is kept, but pauses its writes for longer than this in all, does not serve. */
+  readonly pausedSeconds?: number;
   /**
    * Each connection may lose the write that it has under way, and those of this many seconds. That
    * is below what `min-replicas-max-lag` alone would lose. @default - nothing is lost
@@ -90,6 +94,8 @@ const cutOneWay = (cut: (scene: Scene) => void): GrayFailure => ({
 
 const packetLoss = (percent: number): GrayFailure => ({
   ...CUT_OFF,
+  mayKeepMaster: true,
+  pausedSeconds: 10,
   // Replicas that lose packets are seconds behind.
   lostSeconds: 5,
   async run(scene) {
@@ -279,6 +285,7 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
 
   'a blip of 0.5 s resets the connections': {
     ...CUT_OFF,
+    mayKeepMaster: true,
     async run(scene) {
       const { release, master } = scene;
       const countSyncs = async () =>
@@ -295,6 +302,7 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
 
   'heartbeat.sh is killed in its pause': {
     ...CUT_OFF,
+    mayKeepMaster: true,
     async run(scene) {
       const { release, master, replicas } = scene;
       const paused = awaitLog(scene, [master], LOGGED.cutOff);
@@ -358,7 +366,9 @@ export async function expectSurvival(release: LocalRelease, failure: GrayFailure
   const figures =
     `${switches} failovers, ${restarts} restarts, ${report.lost} lost, ${report.errors} errors, ` +
     `longest stall ${Math.round(report.longestStallMs)} ms, all stalls ${stalled} ms`;
-  assert(switches <= failure.switches && restarts <= failure.restarts, figures);
+  const expected = failure.mayKeepMaster && switches === 0 ? KEPT : failure;
+  assert(switches === expected.switches && restarts === expected.restarts, figures);
+  assert(switches > 0 || stalled <= (failure.pausedSeconds ?? Infinity) * 1000, figures);
   assert.equal(report.lostConfirmed, 0, figures);
   for (const [writer, lost] of report.lostPerWriter.entries()) {
     const { lostSeconds } = failure;
