@@ -70,14 +70,16 @@ export async function planApply(
     ({ metadata }) => metadata.name === release.namespace,
   );
   const provided = prerequisites.filter(({ metadata }) => metadata.namespace === release.namespace);
-  const [createNamespace, running] = await Promise.all([
-    declaresNamespace ? [] : namespaceSteps(context, mayCreateNamespace),
+  const [running] = await Promise.all([
     kubectl.list(
       ['deployments.apps', 'pods', 'persistentvolumeclaims'],
       releaseSelector(release.name),
     ),
     checkCrds(kubectl, manifests),
   ]);
+  // Any object shows that its namespace exists, which spares a run of kubectl.
+  const mayLackNamespace = !declaresNamespace && running.length === 0;
+  const createNamespace = mayLackNamespace ? await namespaceSteps(context, mayCreateNamespace) : [];
   const hasNamespace = !declaresNamespace && createNamespace.length === 0;
   const observation = await observeRelease(context, manifests, running, hasNamespace);
   const { before, after, changes, plan, groups } = observation;
