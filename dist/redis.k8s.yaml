@@ -938,7 +938,7 @@ spec:
             defaultMode: 365
             sources:
               - configMap:
-                  name: redis-scripts-c8242377
+                  name: redis-scripts-f9ac8f21
               - configMap:
                   name: redis-config-204fca34
         - emptyDir:
@@ -994,7 +994,7 @@ metadata:
     app.kubernetes.io/name: redis
     cdk8s-redis-ha/release: redis
     cdk8s-redis-ha/topology: sentinel
-  name: redis-scripts-c8242377
+  name: redis-scripts-f9ac8f21
 data:
   advice.awk: |
     # Reads:  the lines of mark-stale.awk, newest first.
@@ -1524,12 +1524,13 @@ data:
       has "$MEMBERS" "$choice" || has "$(redis_info "$choice")" "slave_priority:$MEMBER_PRIORITY"
     }
 
-    # Prints what pause_writes does, or "gone" if it has paused itself, or "back" in an election.
+    # Prints what pause_writes does. In an election, it may also print "back", or "gone" for a pod that
+    # a majority has lost, and whose heartbeat.sh has therefore paused it.
     stop_writes() {
       local writes
-      if [ -e "$GONE" ]; then
+      if [ "$is_order" = no ] && [ -e "$GONE" ]; then
         writes=gone
-      elif [ "$is_order $is_down" = 'no no' ] && [ "$(redis "$server" PING)" = PONG ]; then
+      elif [ "$is_order" = no ] && [ "$is_down" = no ] && [ "$(redis "$server" PING)" = PONG ]; then
         writes=back
       else
         writes=$(pause_writes "$server" "$DRAIN_MS")
@@ -1553,6 +1554,7 @@ data:
 
     # Prints "promote HOST", "cancel REASON" or "leave". Sentinel puts priority before data, and
     # overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
+    # A master that is gone or has exited needs no check, so the offsets of the replicas decide.
     decide() {
       local acting best best_offset offset
       acting=$(field "$classes" acting)
@@ -1643,15 +1645,15 @@ data:
 
     # A quick election's vote restores Sentinel's wait, so a master can be gone without being down.
     # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
-    # the master is not down. This pod's Service may be gone before the pod is.
+    # no quorum finds the master down. This pod's Service may be gone before the pod is.
     follow_events() {
       local type event kind address port
       local is_down=no is_order=no master='' server='' choice highest_epoch=0 epoch=0
       while read -r type && read -r event && read -r kind _ address port _; do
         case "$type $event $kind" in
           'subscribe +selected-slave'*) allow_orders ;;
-          'message +sdown master') is_down=yes ;;
-          'message -sdown master' | 'message +switch-master'*) is_down=no ;;
+          'message +odown master') is_down=yes ;;
+          'message -odown master' | 'message +switch-master'*) is_down=no ;;
           'message +new-epoch'*) highest_epoch=$kind ;;
           'message +vote-for-leader'*) end_hung_master & ;;
           'message +try-failover'*)
@@ -1665,7 +1667,7 @@ data:
       return 0
     }
 
-    while (subscribe +sdown -sdown +switch-master +new-epoch +vote-for-leader +try-failover \
+    while (subscribe +odown -odown +switch-master +new-epoch +vote-for-leader +try-failover \
       +selected-slave &) | follow_events; do
       sleep "$BUSY_SECONDS"
     done
@@ -1824,12 +1826,19 @@ data:
       [ "${1:-$MIN_REPLICAS}" -ge "$MIN_REPLICAS" ]
     }
 
-    # In either direction. A replica that only lags accepts connections, and its Sentinel hears ours.
+    # misses_us HOST SINCE: prints a line if that Sentinel waits for ours, or for this Redis. Redis may
+    # just be busy, so only a PING counts that was sent before it answered this script, at SINCE.
+    misses_us() {
+      silent_peers "$1" "$SILENT_MS" | grep "^$SELF " ||
+        silent_peers "$1" $(($(uptime_ms) - $2 + SILENT_MS)) MASTER | grep "^$SELF "
+    }
+
+    # In either direction. A replica that only lags accepts connections, and hears us.
     is_cut_off() {
-      local count
+      local count since=$(($(uptime_ms) - CONFIRM_MS))
       count=$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS" | sort -u | wc -l)
       is_majority $((count + 1)) || return 0
-      ! hears_majority "$(in_parallel "$OTHERS" silent_peers "$SILENT_MS" | grep "^$SELF ")"
+      ! hears_majority "$(in_parallel "$OTHERS" misses_us "$since")"
     }
 
     # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.
@@ -2246,18 +2255,18 @@ data:
       exit
     }
   silent-peers.awk: |
-    # Reads:  the reply to SENTINEL SENTINELS: names and values, one on each line.
+    # Reads:  the reply to SENTINEL SENTINELS or MASTER: names and values, one on each line.
     # Takes:  limit for a PING and hello_limit for a hello, in milliseconds.
-    # Prints: "ADDRESS WAIT" for each Sentinel that is silent for that long, or disconnected.
+    # Prints: "ADDRESS WAIT" for each server that is silent for that long, or disconnected.
     # Fails without a reply.
 
     name == "ip" { address = $0 }
     name == "flags" { is_closed = ($0 ~ /disconnected/) }
     name == "last-ping-sent" { wait = $0 + 0 }
     name == "last-ok-ping-reply" && is_closed && !wait { wait = $0 + 0 }
-    name == "last-hello-message" && (is_closed || wait >= limit || $0 + 0 >= hello_limit) {
-      print address, wait
-    }
+    name == "last-hello-message" && $0 + 0 >= hello_limit { is_closed = 1 }
+    # Only a Sentinel has the first of these, and only a master the second.
+    name ~ /^(last-hello-message|quorum)$/ && (is_closed || wait >= limit) { print address, wait }
     { name = $0 }
     END { exit address == "" }
   startup.sh: |
@@ -2689,6 +2698,10 @@ data:
     # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
     REPLY_SECONDS=1.15
 
+    # The pause of blocked-clients.sh.
+    # Requires: BLOCKED_PAUSE_MS > REPLY_SECONDS * 1000
+    BLOCKED_PAUSE_MS=2000
+
     # The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
     POLL_SECONDS=0.01
     RETRY_SECONDS=0.1
@@ -2777,8 +2790,12 @@ data:
     #                            sentinel   report-disk.sh  tells the other pods what is on this disk
     #                            sentinel   valkey.sh       restarts a Sentinel that has stale votes
     #
-    # A dead node is noticed by heartbeat.sh in its own pod, and by watch.sh in the others. Then come
-    # elections.sh, Sentinel's election, fence.sh in the winner's pod, and step-down.sh in all.
+    #   A DEAD NODE  POD     FUNCTION
+    #   after 0.8 s  master  heartbeat.sh: beat         pauses writes, if the pod is only cut off
+    #   after 1.1 s  others  watch.sh: is_gone          finds it silent and unreachable
+    #                others  elections.sh: hurry        has Sentinel hold the election now
+    #   after 1.5 s  winner  fence.sh: guard_choice     compares the replicas, and promotes the best
+    #                all     step-down.sh               follows the new master
     #
     #   SIGNAL         FROM                    TO                         MEANING
     #   STOPPING       stop-redis.sh           all                        the preStop hook has begun
@@ -2793,6 +2810,7 @@ data:
     #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
     #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
     #   no more PINGs  pause_writes            reconcile.sh               the pause is a failover's
+    #   a heartbeat    heartbeat.sh            watch.sh, in other pods    the master still replicates
     #   a client name  report-disk.sh          disk_report, in any pod    what is on this disk
     #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
     #
@@ -2915,10 +2933,10 @@ data:
         sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
     }
 
-    # silent_peers HOST MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of
-    # that pod's unanswered for that long, or is out of touch.
+    # silent_peers HOST MILLISECONDS [MASTER]: prints "ADDRESS WAIT" for each Sentinel, or the master,
+    # that has left a PING of that pod's unanswered for that long, or is out of touch.
     silent_peers() {
-      redis "$1" -p 26379 SENTINEL SENTINELS "$MASTER_NAME" |
+      redis "$1" -p 26379 SENTINEL "${3:-SENTINELS}" "$MASTER_NAME" |
         awk -v limit="$2" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
     }
 
@@ -3102,7 +3120,7 @@ data:
     while true; do
       silent=$(silent_peers "$LOCALHOST" "$SILENT_MS")
       master=$(named_master)
-      set -- ${silent##*"$master "}
+      set -- ${silent##*"$master "} # the first word is the master's silence
       if ! has "$silent" "$master" || [ "$1" -ge "$DOWN_AFTER_MS" ]; then
         wait_for_silence "$silent"
       elif is_gone "$master" "$1"; then

@@ -20,7 +20,8 @@ export interface FailoverProps {
    *
    * A master whose pod accepts no connections, as on a dead node, is replaced after about two
    * seconds. **More than 4s turns this quick failover off:** a dead node then stops writes for the
-   * whole `downAfter`. The default with TLS keeps it on.
+   * whole `downAfter`, or for 16s longer soon after another such failover. The default with TLS
+   * keeps it on.
    *
    * @default - 4s. With TLS, 10s, or your `timeout` if that is shorter. Always at least 1s more
    * than `minReplicasMaxLag`.

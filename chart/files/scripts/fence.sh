@@ -66,12 +66,13 @@ is_member() {
   has "$MEMBERS" "$choice" || has "$(redis_info "$choice")" "slave_priority:$MEMBER_PRIORITY"
 }
 
-# Prints what pause_writes does, or "gone" if it has paused itself, or "back" in an election.
+# Prints what pause_writes does. In an election, it may also print "back", or "gone" for a pod that
+# a majority has lost, and whose heartbeat.sh has therefore paused it.
 stop_writes() {
   local writes
-  if [ -e "$GONE" ]; then
+  if [ "$is_order" = no ] && [ -e "$GONE" ]; then
     writes=gone
-  elif [ "$is_order $is_down" = 'no no' ] && [ "$(redis "$server" PING)" = PONG ]; then
+  elif [ "$is_order" = no ] && [ "$is_down" = no ] && [ "$(redis "$server" PING)" = PONG ]; then
     writes=back
   else
     writes=$(pause_writes "$server" "$DRAIN_MS")
@@ -95,6 +96,7 @@ classify_replicas() {
 
 # Prints "promote HOST", "cancel REASON" or "leave". Sentinel puts priority before data, and
 # overlooks a member that Redis's own FAILOVER, or an interrupted failover, has promoted.
+# A master that is gone or has exited needs no check, so the offsets of the replicas decide.
 decide() {
   local acting best best_offset offset
   acting=$(field "$classes" acting)
@@ -185,15 +187,15 @@ end_hung_master() {
 
 # A quick election's vote restores Sentinel's wait, so a master can be gone without being down.
 # The details of most events are "KIND NAME ADDRESS PORT ...". An order looks like an election, but
-# the master is not down. This pod's Service may be gone before the pod is.
+# no quorum finds the master down. This pod's Service may be gone before the pod is.
 follow_events() {
   local type event kind address port
   local is_down=no is_order=no master='' server='' choice highest_epoch=0 epoch=0
   while read -r type && read -r event && read -r kind _ address port _; do
     case "$type $event $kind" in
       'subscribe +selected-slave'*) allow_orders ;;
-      'message +sdown master') is_down=yes ;;
-      'message -sdown master' | 'message +switch-master'*) is_down=no ;;
+      'message +odown master') is_down=yes ;;
+      'message -odown master' | 'message +switch-master'*) is_down=no ;;
       'message +new-epoch'*) highest_epoch=$kind ;;
       'message +vote-for-leader'*) end_hung_master & ;;
       'message +try-failover'*)
@@ -207,7 +209,7 @@ follow_events() {
   return 0
 }
 
-while (subscribe +sdown -sdown +switch-master +new-epoch +vote-for-leader +try-failover \
+while (subscribe +odown -odown +switch-master +new-epoch +vote-for-leader +try-failover \
   +selected-slave &) | follow_events; do
   sleep "$BUSY_SECONDS"
 done

@@ -23,12 +23,19 @@ is_unconfirmed() {
   [ "${1:-$MIN_REPLICAS}" -ge "$MIN_REPLICAS" ]
 }
 
-# In either direction. A replica that only lags accepts connections, and its Sentinel hears ours.
+# misses_us HOST SINCE: prints a line if that Sentinel waits for ours, or for this Redis. Redis may
+# just be busy, so only a PING counts that was sent before it answered this script, at SINCE.
+misses_us() {
+  silent_peers "$1" "$SILENT_MS" | grep "^$SELF " ||
+    silent_peers "$1" $(($(uptime_ms) - $2 + SILENT_MS)) MASTER | grep "^$SELF "
+}
+
+# In either direction. A replica that only lags accepts connections, and hears us.
 is_cut_off() {
-  local count
+  local count since=$(($(uptime_ms) - CONFIRM_MS))
   count=$(in_parallel "$OTHERS" knock "$KNOCK_SECONDS" | sort -u | wc -l)
   is_majority $((count + 1)) || return 0
-  ! hears_majority "$(in_parallel "$OTHERS" silent_peers "$SILENT_MS" | grep "^$SELF ")"
+  ! hears_majority "$(in_parallel "$OTHERS" misses_us "$since")"
 }
 
 # The pause is short and renewed, because CLIENT UNPAUSE would also end that of a failover.

@@ -107,6 +107,10 @@ TIE_SECONDS=2
 # Requires: 2 * REPLY_SECONDS * 1000 < DOWN_AFTER_MS
 REPLY_SECONDS=1.15
 
+# The pause of blocked-clients.sh.
+# Requires: BLOCKED_PAUSE_MS > REPLY_SECONDS * 1000
+BLOCKED_PAUSE_MS=2000
+
 # The pause between attempts: in a promotion, while clients wait, while a member starts, at rest.
 POLL_SECONDS=0.01
 RETRY_SECONDS=0.1

@@ -71,3 +71,7 @@ STAGGER_SECONDS=8
 
 # A former master redirects its clients this long before it exits.
 REDIRECT_SECONDS=1
+
+# The pause of blocked-clients.sh.
+# Requires: BLOCKED_PAUSE_MS > REPLY_SECONDS * 1000
+BLOCKED_PAUSE_MS=2000

@@ -30,8 +30,12 @@
 #                            sentinel   report-disk.sh  tells the other pods what is on this disk
 #                            sentinel   valkey.sh       restarts a Sentinel that has stale votes
 #
-# A dead node is noticed by heartbeat.sh in its own pod, and by watch.sh in the others. Then come
-# elections.sh, Sentinel's election, fence.sh in the winner's pod, and step-down.sh in all.
+#   A DEAD NODE  POD     FUNCTION
+#   after 0.8 s  master  heartbeat.sh: beat         pauses writes, if the pod is only cut off
+#   after 1.1 s  others  watch.sh: is_gone          finds it silent and unreachable
+#                others  elections.sh: hurry        has Sentinel hold the election now
+#   after 1.5 s  winner  fence.sh: guard_choice     compares the replicas, and promotes the best
+#                all     step-down.sh               follows the new master
 #
 #   SIGNAL         FROM                    TO                         MEANING
 #   STOPPING       stop-redis.sh           all                        the preStop hook has begun
@@ -46,6 +50,7 @@
 #   SENTINEL_CONF  Sentinel                all                        its master, replicas and epoch
 #   a write pause  claim_writes            claim_writes, in any pod   a failover is under way
 #   no more PINGs  pause_writes            reconcile.sh               the pause is a failover's
+#   a heartbeat    heartbeat.sh            watch.sh, in other pods    the master still replicates
 #   a client name  report-disk.sh          disk_report, in any pod    what is on this disk
 #   an ACL right   fence.sh                whoever gives an order     fence.sh is listening
 #
@@ -168,10 +173,10 @@ healthy_replicas() {
     sed -n '/^flags:/ h; /^slave-priority:/ { G; s/.*:\(.*\)\nflags:slave$/\1/p; }'
 }
 
-# silent_peers HOST MILLISECONDS: prints "ADDRESS WAIT" for each Sentinel that has left a PING of
-# that pod's unanswered for that long, or is out of touch.
+# silent_peers HOST MILLISECONDS [MASTER]: prints "ADDRESS WAIT" for each Sentinel, or the master,
+# that has left a PING of that pod's unanswered for that long, or is out of touch.
 silent_peers() {
-  redis "$1" -p 26379 SENTINEL SENTINELS "$MASTER_NAME" |
+  redis "$1" -p 26379 SENTINEL "${3:-SENTINELS}" "$MASTER_NAME" |
     awk -v limit="$2" -v hello_limit="$MAX_HELLO_AGE_MS" -f /etc/redis/silent-peers.awk
 }
 

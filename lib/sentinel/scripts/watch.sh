@@ -71,7 +71,7 @@ report_gone() {
 while true; do
   silent=$(silent_peers "$LOCALHOST" "$SILENT_MS")
   master=$(named_master)
-  set -- ${silent##*"$master "}
+  set -- ${silent##*"$master "} # the first word is the master's silence
   if ! has "$silent" "$master" || [ "$1" -ge "$DOWN_AFTER_MS" ]; then
     wait_for_silence "$silent"
   elif is_gone "$master" "$1"; then

@@ -261,12 +261,31 @@ export const GRAY_FAILURES: Record<string, GrayFailure> = {
   'connections to the master fail': cutOneWay(({ release, master, replicas }) =>
     release.network.filter(replicas, [master], 'tcp dport { 6379, 26379 }'),
   ),
+  "connections to the master's Redis alone fail": {
+    ...cutOneWay(({ release, master, replicas }) =>
+      release.network.filter(replicas, [master], 'tcp dport 6379'),
+    ),
+    lostSeconds: 2.5,
+  },
   "the master's packets are lost": cutOneWay(({ release, master, replicas }) =>
     release.network.filter([master], replicas),
   ),
   'packets to the master are lost': cutOneWay(({ release, master, replicas }) =>
     release.network.filter(replicas, [master]),
   ),
+
+  'a Sentinel that has lost the master gets an order': {
+    ...KEPT,
+    async run(scene) {
+      const { release, master, replicas } = scene;
+      const isDown = awaitLog(scene, [replicas[0]], '+sdown master');
+      release.network.cut(master, [replicas[0]]);
+      await isDown;
+      await sleep(500);
+      assert.equal(await release.askSentinel(replicas[0], 'FAILOVER', 'redis'), 'OK');
+      await sleep(5000);
+    },
+  },
 
   // Two connections each to compare the replicas, reserve an epoch and announce; one to promote,
   // one to point the other replica, and one to wait for it.

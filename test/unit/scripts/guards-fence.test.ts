@@ -28,8 +28,8 @@ const GUARD_OFF = 'peer CONFIG SET *min-replicas-to-write 0';
 const ANNOUNCE = `*:26379 ${HELLO} *,8,redis,third,6379,8$`;
 const GONE = `${monitoring('peer')}; touch /run/redis/gone`;
 
-const DOWN = '+sdown master redis peer 6379';
-const UP = '-sdown master redis peer 6379';
+const DOWN = '+odown master redis peer 6379';
+const UP = '-odown master redis peer 6379';
 const START = ['+new-epoch 8', '+try-failover master redis peer 6379'];
 const VOTE = '+vote-for-leader abc 8';
 const chooses = (host: string, port = 6379) => `+selected-slave slave name ${host} ${port}`;
@@ -254,7 +254,11 @@ stage(files, 'fence.sh', ELECTION)
     'takes a failover for an order once the master is up again',
     [CANCEL],
     events(DOWN, UP, ...START, chooses('third')),
-  );
+  )
+  .does('cancels an order if this pod alone has lost the master', [CANCEL], {
+    ...events('+sdown master redis peer 6379', ...START, chooses('third')),
+    before: GONE,
+  });
 
 stage(files, 'fence.sh', {
   ...changed(ELECTION, events(...[DOWN, ...START].map(asOwn), chooses('third'))),

@@ -10,7 +10,11 @@ const LEASE = 'self CLIENT PAUSE 500 WRITE';
 const WAIT = 'self WAIT 1';
 const KNOCK = '* connect';
 const PEERS = '* SENTINEL SENTINELS';
+const OUR_REDIS = '* SENTINEL MASTER';
 const PAUSED = 'self CLIENT PAUSE';
+
+const unanswered = (milliseconds: number) =>
+  ['ip', 'self', 'last-ping-sent', milliseconds, 'quorum', 2].join('\n');
 
 const CUT_OFF = {
   replies: {
@@ -21,6 +25,7 @@ const CUT_OFF = {
     'self INFO': master({ min_slaves_good_slaves: 2 }),
     [KNOCK]: null,
     [PEERS]: entries(heard('self'), heard('third')),
+    [OUR_REDIS]: unanswered(0),
   },
   sleeps: 1,
 } satisfies Scene;
@@ -38,6 +43,12 @@ stage(files, 'heartbeat.sh', CUT_OFF)
   })
   .does('pauses a master that the others cannot reach', [LEASE], {
     replies: { [KNOCK]: 'OK', [PEERS]: heard('self', { ping: 100 }) },
+  })
+  .does('pauses a master whose Redis alone the others cannot reach', [LEASE], {
+    replies: { [KNOCK]: 'OK', [OUR_REDIS]: unanswered(2500) },
+  })
+  .never('pauses a master for the PINGs that its slow commands delay', [LEASE], {
+    replies: { [KNOCK]: 'OK', [OUR_REDIS]: unanswered(300) },
   })
   .does('pauses a master at maxclients', [LEASE], when('self INFO', 'ERR max number of clients'))
   .never('renews the pause once a replica has confirmed', [LEASE, LEASE])
