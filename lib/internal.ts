@@ -1,6 +1,10 @@
 // What the CLI needs beyond the public API. The package does not export this module.
 export {
   ATOMIC_SLOT_MIGRATION_SINCE,
+  BUS_KEY_FILE,
+  BUS_KEY_PATH,
+  BUS_KEY_VOLUME,
+  busSecretName,
   MANAGER_REPORT_FILE,
   managerName,
   refuseUnsupported,

@@ -89,9 +89,10 @@ function formatAction(action: Action, place: Place): string[] {
     case 'replace-volumes':
       return [call('replace_volumes', ...action.pods)];
     case 'password': {
-      const { key, sameAs } = action;
+      const { key, sameAs, isBusKey } = action;
       const keys = [key, sameAs ?? []].flat().flatMap(({ secret, key = '' }) => [secret, key]);
-      return [call(sameAs ? 'copy_password' : 'add_password', name, ...keys)];
+      const add = isBusKey ? 'add_bus_key' : 'add_password';
+      return [call(sameAs ? 'copy_password' : add, name, ...keys)];
     }
     case 'prune':
       return [kubectl('delete', 'configmap', ...action.configMaps, '--ignore-not-found')];

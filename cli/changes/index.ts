@@ -10,7 +10,7 @@ export { checkKeptClaims, describeKeptClaims, listKeptClaims } from './existing-
 export * from './group';
 export * from './peers';
 export * from './plan';
-export { listGeneratedKeys } from './predicates';
+export { isBusKey, listGeneratedKeys } from './predicates';
 export * from './preview';
 export * from './running';
 export * from './schedule';

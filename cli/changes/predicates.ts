@@ -112,9 +112,14 @@ export function missingSecrets(change: Change): SecretKey[] {
   return after.secrets.filter((key) => !includesKey(available, key));
 }
 
-/** `apply` generates only passwords. A migration must use those of the server that it copies. */
-export const canGenerate = ({ passwords, descriptor }: RenderedRelease, key: SecretKey) =>
-  includesKey([...passwords.values()], key) && descriptor.migratesFrom === undefined;
+/** Passwords, and the key of the bus. A migration must use the passwords of its source. */
+export function canGenerate(release: RenderedRelease, key: SecretKey): boolean {
+  if (release.descriptor.migratesFrom !== undefined) return false;
+  return includesKey([...release.passwords.values()], key) || isBusKey(release, key);
+}
+
+export const isBusKey = ({ busKey }: RenderedRelease, key: SecretKey): boolean =>
+  busKey !== undefined && isSameKey(busKey, key);
 
 /** The keys that `apply` generates if they are missing. */
 export const listGeneratedKeys = (release: RenderedRelease) =>

@@ -211,6 +211,16 @@ add_password() {
   write_key "$@"
 }
 
+# add_bus_key RELEASE SECRET KEY: never changes a key that exists.
+add_bus_key() {
+  value=$(read_key "$2" "$3")
+  [ -z "$value" ] || return 0
+  value=$(openssl req -x509 -newkey rsa:2048 -nodes -days 36500 -subj /CN=bus \
+    -keyout /dev/stdout 2> /dev/null) || fail 'cannot generate a key, which needs openssl'
+  value=$(printf '%s\n' "$value" | base64 | tr -d '\n')
+  write_key "$@"
+}
+
 # copy_password RELEASE SECRET KEY FROM_SECRET FROM_KEY
 copy_password() {
   value=$(read_key "$4" "$5")

@@ -3,7 +3,7 @@
 
 import { guide } from '../command-lines';
 import { withoutDuplicates } from '../lists';
-import { claimName, formatKey, isSameKey, type SecretKey } from '../release';
+import { claimName, formatKey, isSameKey } from '../release';
 import {
   type Action,
   type Change,
@@ -80,11 +80,13 @@ const REPLACE_VOLUMES = {
     volumes.length === 0 ? [] : [{ kind: 'replace-volumes', group, pods, volumes }],
 } satisfies SharedStep;
 
+function describeValue({ sameAs, isBusKey }: PasswordAction): string {
+  if (sameAs) return `a copy of ${formatKey(sameAs)}`;
+  return isBusKey ? 'a key for the cluster bus' : 'a random password';
+}
+
 function describePasswords(passwords: Subject['passwords']): string {
-  const parts = passwords.map(
-    ({ key, sameAs }) =>
-      `${formatKey(key)} (${sameAs ? `a copy of ${formatKey(sameAs)}` : 'a random password'})`,
-  );
+  const parts = passwords.map((action) => `${formatKey(action.key)} (${describeValue(action)})`);
   return `Create ${parts.join(', ')}. A key that exists stays as it is.`;
 }
 
@@ -379,13 +381,12 @@ export function resolveSteps(askedIds: readonly string[], change: Change): Step[
  */
 export function withMissingKeys(
   steps: readonly Step[],
-  missing: readonly SecretKey[],
+  missing: readonly PasswordAction[],
   needs?: readonly string[],
 ): Step[] {
   const planned = listActions(steps, 'password');
   const actions = missing.map(
-    (key): PasswordAction =>
-      planned.find((action) => isSameKey(action.key, key)) ?? { kind: 'password', key },
+    (action) => planned.find(({ key }) => isSameKey(key, action.key)) ?? action,
   );
   const others = steps.filter(({ id }) => id !== 'create-keys' && id !== 'create-secrets');
   if (actions.length === 0) return others;

@@ -16,6 +16,7 @@ import { backlogSize, policy } from './memory';
 import {
   canGenerate,
   changedJobs,
+  isBusKey,
   missingSecrets,
   movedPasswords,
   needsNewVolumes,
@@ -101,7 +102,9 @@ export function describeSubject(change: Change): Subject {
     unusedClaims: listUnusedClaims(change).filter(exists),
     claimEdits: listClaimEdits(change),
     passwords: [
-      ...keys.filter((key) => canGenerate(after, key)).map((key) => ({ key })),
+      ...keys
+        .filter((key) => canGenerate(after, key))
+        .map((key) => ({ key, isBusKey: isBusKey(after, key) })),
       ...movedPasswords(change).map(({ from, to }) => ({ key: to, sameAs: from })),
     ].map((password) => ({ kind: 'password', ...password })),
     otherKeys: keys.filter((key) => !canGenerate(after, key)),

@@ -1,6 +1,7 @@
 export * from './addresses';
 export * from './availability';
 export * from './backups';
+export * from './bus-key';
 export { readLogTail, readWarning } from './causes';
 export * from './descriptor';
 export * from './discovery';

@@ -127,7 +127,7 @@ export class MemberProbe {
   }
 }
 
-function parseCertificates(text: string): X509Certificate[] {
+export function parseCertificates(text: string): X509Certificate[] {
   const blocks = text.match(PEM_CERTIFICATE) ?? [];
   return blocks.map((pem) => new X509Certificate(pem));
 }

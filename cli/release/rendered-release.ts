@@ -24,6 +24,7 @@ import {
 } from '../kube';
 import { withoutDuplicates } from '../lists';
 import { printable } from '../untrusted-text';
+import { findBusKey } from './bus-key';
 import { type Descriptor, readDescriptor } from './descriptor';
 
 /** A key of a Secret. Without `key`, the whole Secret. */
@@ -227,6 +228,11 @@ export class RenderedRelease {
   /** Each user's password. */
   get passwords(): Map<string, SecretKey> {
     return listPasswords(this.pod);
+  }
+
+  /** Undefined unless this is a cluster with a password, but without TLS. */
+  get busKey(): SecretKey | undefined {
+    return findBusKey(this.pod);
   }
 
   /** The Secrets that a member needs to start, except the one that cert-manager creates. */

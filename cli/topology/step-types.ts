@@ -52,6 +52,8 @@ export interface PasswordAction {
   readonly kind: 'password';
   readonly key: SecretKey;
   readonly sameAs?: SecretKey;
+  /** Whether the new value is the key of a cluster's bus instead. */
+  readonly isBusKey?: boolean;
 }
 
 /** What a release still has to do by itself. */

@@ -1,3 +1,4 @@
+export { BUS_KEY_FILE, BUS_KEY_PATH, BUS_KEY_VOLUME, busSecretName } from './bus';
 export type { IClusterConnection } from './connection';
 export { MANAGER_REPORT_FILE } from './manager';
 export { RedisCluster } from './redis-cluster';

@@ -7,7 +7,7 @@ import {
   type NetworkSettings,
   serverNetworkPolicy,
 } from '../network';
-import type { EncryptionSettings } from '../server';
+import type { BusSettings } from './bus';
 import { managerMetadata } from './manager';
 import type { ClusterRelease } from './release';
 
@@ -25,7 +25,7 @@ export function memberNetworkPolicy(
   const members = clientDestination(release);
   const podToPodPorts = [release.redisPort, release.busPort];
   // Argo CD and Flux leave the shards running when the release is removed from Git. The policy must
-  // stay too, because the cluster bus has no password.
+  // stay too.
   const metadata = release.metadata(release.name, preventPruning(release.annotations));
   return serverNetworkPolicy(network, metadata, members, {
     internalClients: [release.managerLabels],
@@ -49,18 +49,15 @@ export function managerNetworkPolicy(
   return jobNetworkPolicy(anyShard, network, managerMetadata(release), managerLabels, traffic);
 }
 
-/**
- * Warns if nothing protects the cluster bus. The bus has no password, so it needs either a
- * NetworkPolicy or TLS. With TLS, the bus requires a client certificate.
- */
+/** Warns if nothing protects the cluster bus. */
 export function findOpenBusWarnings(
   release: ClusterRelease,
   network: NetworkSettings,
-  encryption: EncryptionSettings,
+  bus: BusSettings,
 ): string[] {
-  if (network.enabled || encryption.enabled) return [];
+  if (network.enabled || !bus.isOpen) return [];
   return [
-    `the cluster bus has no password, so any pod that reaches port ${release.busPort} can take ` +
-      'over the cluster; enable networkPolicy or tls, or restrict the port with your own policy',
+    `without a password or TLS, any pod that reaches port ${release.busPort} can take over the ` +
+      'cluster; set auth, or enable networkPolicy',
   ];
 }

@@ -134,8 +134,7 @@ export interface RedisClusterProps extends CommonRedisProps {
   readonly metrics?: CommonMetricsProps;
 
   /**
-   * The traffic allowed to and from the members. The cluster bus has no password, so the policy
-   * opens it only to members.
+   * The traffic allowed to and from the members. The policy opens the cluster bus only to members.
    *
    * @default - see docs/how-to/restrict-the-network.md
    */

@@ -23,6 +23,7 @@ import {
   splitFiles,
 } from '../server';
 import { resolveClusterBackup } from './backup';
+import { resolveBus } from './bus';
 import { MANAGER_RESOURCES, type ManagerSettings } from './manager';
 import { resolveMonitoring } from './monitoring';
 import { findOpenBusWarnings } from './network-policy';
@@ -79,8 +80,9 @@ export function resolveProps(
   );
   const internalUsers = { components: metrics.enabled ? ['exporter'] : [] };
   const credentials = resolveCredentials(release, props.auth, internalUsers, metrics.readableKeys);
-  const usersAcl = renderUsers(release, credentials, metrics.readableKeys);
   const security = { credentials, encryption };
+  const bus = resolveBus(release, security);
+  const usersAcl = renderUsers(release, credentials, bus, metrics.readableKeys);
   const { settings, storage, resources, warnings } = resolveServer(release, props, security, {
     reserved: RESERVED_IN_CLUSTER,
     receivesFullSyncs: true,
@@ -88,7 +90,7 @@ export function resolveProps(
   checkPersistence(settings, storage);
   checkModules(settings);
   const files = requireLiteralFiles(
-    clusterFiles(release, { settings, security, storage }, usersAcl),
+    clusterFiles(release, { settings, security, storage }, bus, usersAcl),
   );
 
   // The network and monitoring.
@@ -110,6 +112,7 @@ export function resolveProps(
   const parts = [
     credentials.podPart,
     encryption.podPart,
+    bus.podPart,
     exportersPodPart(metrics, security, resources.exporter, pod.imagePullPolicy),
     extras,
   ];
@@ -156,7 +159,7 @@ export function resolveProps(
     warnings: [
       ...findShardCountWarnings(release),
       ...warnings,
-      ...findOpenBusWarnings(release, network, encryption),
+      ...findOpenBusWarnings(release, network, bus),
     ],
   };
 }

@@ -5,6 +5,7 @@ import {
   type CredentialSettings,
   exporterRules,
 } from '../server';
+import type { BusSettings } from './bus';
 import type { ClusterRelease } from './release';
 
 /**
@@ -16,6 +17,7 @@ import type { ClusterRelease } from './release';
 export function renderUsers(
   { engine }: ClusterRelease,
   { mode, users, logins }: CredentialSettings,
+  bus: BusSettings,
   exporterKeys: string[] = [],
 ): string {
   users.forEach(checkUser);
@@ -28,6 +30,7 @@ export function renderUsers(
     aclUsers.unshift({ user: 'exporter', rules: exporterRules(exporterKeys) });
   return fillTemplate(textFile('cluster/scripts', 'users.acl'), {
     password: mode !== 'none',
+    'bus-key': bus.hasKey,
     users: aclUsers,
   });
 }

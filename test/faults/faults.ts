@@ -50,7 +50,7 @@ with 6, and "round" times the manager with up to 64 servers on loopback, from TE
   --shards        measures a RedisCluster
   --only NAMES    some of ${NAMES.join(', ')}
                   with --shards: ${SHARD_NAMES.join(', ')}
-  --engine NAMES  default: redis-8.8,valkey-9.1; with --shards: valkey-9.1,redis-8.6
+  --engine NAMES  default: redis-8.8,valkey-9.1; with --shards: valkey-9.1,redis-8.8
   --runs NUMBER   runs of each fault, including earlier results; default: 10
   --install       only installs the client libraries, for a cluster without a route to registries
   --page          only writes the page, from the results so far

@@ -31,7 +31,7 @@ const PROPS: RedisClusterProps = {
 export const SHARDS: Suite = {
   results: 'shard-measurements',
   scripts: ['lib/cluster/scripts'],
-  engines: 'valkey-9.1,redis-8.6',
+  engines: 'valkey-9.1,redis-8.8',
   names: SHARD_NAMES,
   firstEngineOnly: SIZES,
   runs: {

@@ -21,7 +21,7 @@ const restOf = (displayName, files, engine, hasTls) => ({
 const WITH_SECOND_ENGINES = [
   'sentinel/{backup,configuration,credentials,elections,limits,links,proxy,refusals}',
   'sentinel/{last-copy,shortcut,shutdown,single-server,stale-reads,tls}',
-  'shards/{guards,shards-backup}',
+  'shards/{bus,guards,shards-backup}',
 ];
 
 /** @type {import('jest').Config} */
@@ -38,9 +38,9 @@ module.exports = {
     restOf('gray-valkey', 'sentinel/gray-failures', 'valkey-9.1'),
     restOf('gray-redis-tls', 'sentinel/gray-failures', 'redis-8.8', true),
     restOf('gray-valkey-tls', 'sentinel/gray-failures', 'valkey-9.1', true),
-    restOf('shards-redis', 'shards/shards', 'redis-8.6'),
+    restOf('shards-redis', 'shards/shards', 'redis-8.8'),
     restOf('shards-valkey', 'shards/shards', 'valkey-9.1'),
-    restOf('shapes-redis', 'data-shapes/*', 'redis-8.6'),
+    restOf('shapes-redis', 'data-shapes/*', 'redis-8.8'),
     restOf('shapes-valkey', 'data-shapes/*', 'valkey-9.1'),
     { ...clusterProject, testMatch: ['<rootDir>/test/nightly/e2e-*/**/*.test.ts'] },
   ],

@@ -129,7 +129,7 @@ function perform(
       return replaceVolumes({ ...context, release: group }, action.volumes, progress);
     }
     case 'password':
-      return addPassword(context, action.key, action.sameAs);
+      return addPassword(context, action);
     case 'prune':
       return deleteUnlessInUse(context, action.configMaps);
   }

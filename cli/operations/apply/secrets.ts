@@ -1,7 +1,13 @@
 // Checks the members' passwords, and creates those that are missing.
 
 import { RELEASE_LABEL, secondPasswordKey } from '../../../lib/internal';
-import { listActions, listGeneratedKeys, type Step, withMissingKeys } from '../../changes';
+import {
+  isBusKey,
+  listActions,
+  listGeneratedKeys,
+  type Step,
+  withMissingKeys,
+} from '../../changes';
 import { guide, kubectlLine } from '../../command-lines';
 import { CommandError, NeedsAttentionError } from '../../errors';
 import {
@@ -15,10 +21,13 @@ import {
 } from '../../kube';
 import {
   asStored,
+  findBusKey,
   formatKey,
+  generateBusKey,
   hasOwnPassword,
   isSameKey,
   listPasswords,
+  printBusKeyArguments,
   printPasswordArguments,
   type RenderedRelease,
   randomPassword,
@@ -45,7 +54,11 @@ export async function checkPasswords(
 ): Promise<Step[]> {
   const { kubectl, release } = context;
   const copies = listActions(steps, 'password').filter(({ sameAs }) => sameAs);
-  const keys = [...release.passwords.values(), ...copies.flatMap(({ sameAs }) => sameAs ?? [])];
+  const keys = [
+    ...release.passwords.values(),
+    release.busKey ?? [],
+    ...copies.map(({ sameAs }) => sameAs ?? []),
+  ].flat();
   const reading = readSecrets(kubectl, keys, provided);
   // Many deployers cannot read Secrets. Unless a password must be copied, the apply goes ahead, and
   // a missing Secret surfaces during the rollout.
@@ -63,7 +76,10 @@ export async function checkPasswords(
   const needs = secretNames(missing).map((name) =>
     secrets.get(name) ? `update secrets/${name}` : 'create secrets',
   );
-  return withMissingKeys(steps, missing, needs);
+  const actions = missing.map(
+    (key): PasswordAction => ({ kind: 'password', key, isBusKey: isBusKey(release, key) }),
+  );
+  return withMissingKeys(steps, actions, needs);
 }
 
 const secretNames = (keys: readonly SecretKey[]) => [...new Set(keys.map(({ secret }) => secret))];
@@ -128,9 +144,9 @@ function checkNotInUse(
   secrets: Secrets,
 ): void {
   for (const pod of pods) {
-    const user = findUser(pod, key);
-    if (user === undefined || pod.status.phase !== 'Running') continue;
-    const printCommand = kubectlLine(namespace, ...printPasswordArguments(pod.metadata.name, user));
+    const printArguments = findPrintArguments(pod, key);
+    if (printArguments === undefined || pod.status.phase !== 'Running') continue;
+    const printCommand = kubectlLine(namespace, ...printArguments);
     const fromStdin = `--from-file=${key.key}=/dev/stdin`;
     const createCommand = kubectlLine(
       namespace,
@@ -145,28 +161,35 @@ function checkNotInUse(
       : `Copy it back from a pod:\n  \`${printCommand} | ${createCommand}\``;
     throw new NeedsAttentionError(
       `nothing was changed, because ${formatKey(key)} is gone, and the running pods still use ` +
-        `that password. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
+        `it. ${fix}\nHelp: ${guide('rotate-passwords/recover-a-password')}`,
     );
   }
 }
 
-/** The user whose password a pod reads from this key. */
-function findUser(pod: Pod, key: SecretKey): string | undefined {
-  for (const [user, userKey] of listPasswords(pod.spec)) {
-    if (isSameKey(userKey, key)) return user;
+/** The arguments for kubectl that print a pod's copy of this key, if the pod has one. */
+function findPrintArguments({ metadata, spec }: Pod, key: SecretKey): string[] | undefined {
+  for (const [user, userKey] of listPasswords(spec)) {
+    if (isSameKey(userKey, key)) return printPasswordArguments(metadata.name, user);
   }
-  return undefined;
+  const busKey = findBusKey(spec);
+  return busKey && isSameKey(busKey, key) ? printBusKeyArguments(metadata.name) : undefined;
+}
+
+async function createValue(
+  kubectl: Kubectl,
+  { sameAs, isBusKey }: PasswordAction,
+): Promise<string | undefined> {
+  if (sameAs) return storedValue(sameAs, await readSecrets(kubectl, [sameAs], []));
+  return isBusKey ? btoa(generateBusKey()) : randomPassword();
 }
 
 /** Unlike `apply`, `create` and `replace` fail if someone has written the Secret meanwhile. */
 export async function addPassword(
   { kubectl, release }: Context,
-  { secret: name, key = '' }: SecretKey,
-  sameAs?: SecretKey,
+  action: PasswordAction,
 ): Promise<void> {
-  const value = sameAs
-    ? storedValue(sameAs, await readSecrets(kubectl, [sameAs], []))
-    : randomPassword();
+  const { secret: name, key = '' } = action.key;
+  const value = await createValue(kubectl, action);
   const send = (verb: string, secret: object) =>
     kubectl.run([verb, '--filename=-'], { input: JSON.stringify(secret) });
   const existing = await kubectl.get('secrets', name);

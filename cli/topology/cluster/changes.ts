@@ -11,6 +11,8 @@ import {
   describeLogins,
   differs,
   HEADROOM,
+  hasAuth,
+  hasTls,
   kubectlAction,
   type MemoryFit,
   maxmemory,
@@ -158,6 +160,19 @@ export const changeRows: readonly Row[] = [
     title: 'Change the node timeout, slot coverage or the manager',
     props: ['failover.nodeTimeout', 'requireFullCoverage', `resources.manager.${CONTAINER_PROPS}`],
     reason: 'The old and new settings can coexist during the rollout.',
+  },
+  {
+    id: 'bus-key',
+    title: 'Upgrade to a library that gives the cluster bus a key, or go back',
+    props: [],
+    steps: ['create-secrets', 'restart-all'],
+    reason:
+      'Members with and without the key cannot hear each other, so a rolling update stops at the ' +
+      'first pod of each shard.',
+    when: (change) =>
+      differs(change, ({ busKey }) => busKey !== undefined) &&
+      !differs(change, hasAuth) &&
+      !differs(change, hasTls),
   },
   {
     id: 'more-shards',

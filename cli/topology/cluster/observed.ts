@@ -4,7 +4,18 @@ import type { MemberStatus, Observed, Usage } from '../../release';
 import type { ManagerStatus } from './manager';
 import type { SlotRange } from './nodes';
 
+/** The key of the cluster bus that a member's pod has started with. */
+export interface BusKey {
+  /** Of its certificate. */
+  readonly fingerprint: string;
+  /** When that expires, in ISO 8601. */
+  readonly ends: string;
+  /** Whether the Secret has another by now. */
+  readonly isReplaced: boolean;
+}
+
 export interface ClusterMember extends MemberStatus {
+  readonly busKey?: BusKey;
   /** Its node ID, which is new after the loss of its volume. */
   readonly id?: string;
   /** Whether the pod's scripts keep it from being elected as master for now. */

@@ -15,6 +15,7 @@ import {
   redisCliLine,
 } from '../../release';
 import { counted } from '../../units';
+import { findBusProblems } from './bus';
 import { type BlockedState, isBlocked } from './manager';
 import {
   type ClusterMember,
@@ -34,7 +35,12 @@ export function findClusterProblems(status: ClusterObserved, areSlotsMoving: boo
     replication: () => findReplicationProblems(status, areSlotsMoving),
     features: [...findOpenSlots(status), ...findManagerDown(status)],
   });
-  return [...findDeletedShards(status), ...findManagerBlocked(status), ...memberProblems];
+  return [
+    ...findBusProblems(status),
+    ...findDeletedShards(status),
+    ...findManagerBlocked(status),
+    ...memberProblems,
+  ];
 }
 
 function findDeletedShards({ shards, manager }: ClusterObserved): Problem[] {

@@ -14,6 +14,7 @@ import {
   observe,
 } from '../../release';
 import { counted } from '../../units';
+import { BUS_SECTIONS, readBusKey } from './bus';
 import { isWorking, readManager } from './manager';
 import { chooseView, countSlots, findSelf, ownershipKey, parseNodes, type View } from './nodes';
 import type { ClusterMember, ClusterObserved, ShardStatus } from './observed';
@@ -28,6 +29,7 @@ const SECTIONS = {
   moving: `(. ${SCRIPTS_PATH}/engine.sh; is_still "$LOCALHOST" || echo yes)`,
   state: 'query CLUSTER INFO',
   nodes: 'query CLUSTER NODES',
+  ...BUS_SECTIONS,
 };
 
 export async function readStatus(release: InstalledRelease): Promise<ClusterStatus> {
@@ -51,7 +53,8 @@ async function readOnce(release: InstalledRelease): Promise<ClusterStatus> {
   const replicaLinks = probes.flatMap((probe) => probe?.info.replicas ?? []);
   const members = observed.members.map((member, index) => {
     const link = replicaLinks.find(({ host }) => host === member.address);
-    return toClusterMember({ ...member, lag: link?.lag }, probes[index], commonView);
+    const status = toClusterMember({ ...member, lag: link?.lag }, probes[index], commonView);
+    return { ...status, busKey: readBusKey(probes[index]) };
   });
 
   // A new member sees no slots at all. So a view without slots is trusted only if all members have

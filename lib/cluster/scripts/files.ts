@@ -11,12 +11,14 @@ import {
   renderSharedEnv,
   SHARED_SCRIPTS,
 } from '../../server';
+import type { BusSettings } from '../bus';
 import type { ClusterRelease } from '../release';
 
 const MEMBER_SCRIPTS = [
   'topology.sh',
   'timing.sh',
   'init.sh',
+  'bus.sh',
   'ready.sh',
   'stop.sh',
   'state.awk',
@@ -57,6 +59,7 @@ function readScriptFile(name: string): string {
 export function clusterFiles(
   release: ClusterRelease,
   runtime: RuntimeSettings,
+  bus: BusSettings,
   usersAcl: string,
 ): StringMap {
   const { settings, security } = runtime;
@@ -87,7 +90,7 @@ export function clusterFiles(
         'node-timeout': release.nodeTimeoutMilliseconds,
         'full-coverage': release.requireFullCoverage ? 'yes' : 'no',
         tls: encryption.enabled ? 'yes' : undefined,
-        'protected-bus': encryption.enabled ? undefined : 'no',
+        'protected-bus': bus.isOpen ? 'no' : undefined,
       },
       { isSupported: (directive) => release.engine._supportsDirective(directive) },
     ),

@@ -3,6 +3,7 @@
 # Changes:   has a replica take over before the server starts and after it ends, corrects
 #            nodes.conf, writes REDIS_CONF, and runs the server, with reconcile.sh beside it.
 . /etc/redis/startup.sh
+. /etc/redis/bus.sh
 
 # Without its data, a master would come back with its slots and no keys.
 drop_identity_without_data() {
@@ -113,6 +114,7 @@ yield_to_replica() {
 print_config() {
   print_template '' /etc/redis/redis.conf /etc/redis/cluster.conf |
     sed "s|@LOCATION@|$POD_NAME/$NODE_NAME/${NODE_ZONE:-none}|"
+  print_bus_config
   print_users redis | sed -n 'p; s/^user default on/user replica off/p'
   print_setting masterauth "${REDISCLI_AUTH:-none}"
 }
@@ -134,12 +136,14 @@ run_server() {
 main() {
   exit_code=1
   prepare_container /data
+  copy_bus_key
   recover_from_last_run
   drop_identity_without_data
   if grep -qs 'myself,master.*connected [0-9]' nodes.conf; then
     retry "$REPLICA_SECONDS" others_answer || log 'starting although a replica does not answer'
   fi
   yield_to_replica
+  wait_for_same_bus_key
   undo_unannounced_move
   prepare_disk
   halt_without_identity

@@ -98,7 +98,7 @@ introduce() {
         order "$address" RESET SOFT
         ;;
     esac
-    order "$seed" MEET "$address" 6379
+    order "$seed" MEET "$address" 6379 16379
     joining="$joining $pod"
   done < own
   report_any joining "${joining:+meeting$joining}"

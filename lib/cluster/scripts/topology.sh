@@ -14,6 +14,7 @@
 #
 #   POD      SCRIPT        WHEN      WHAT
 #   member   init.sh       start     lets a replica take over, runs the server
+#            bus.sh        (sourced) lets only members speak on the cluster bus
 #            reconcile.sh  always    releases the member, ends a server that hangs
 #            ready.sh      probe     only reads
 #            stop.sh       preStop   a master hands over

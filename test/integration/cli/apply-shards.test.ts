@@ -1,4 +1,5 @@
 import '../../support/cli/apply-shards'; // first, because it mocks modules of the command line
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../cli';
@@ -21,6 +22,18 @@ test('an install ends when the manager is ready, and a second apply changes noth
   expect(await succeed({})).toContain('redis.shop.svc:6379');
   expect(cluster.slots).toEqual(THREE);
   expect(await succeed({})).toContain('up to date');
+});
+
+test('an install generates the key of the bus, and none replaces one that pods still use', async () => {
+  await install();
+  const secret = cluster.find('Secret', 'redis-bus');
+  const key = atob(secret.data['bus.pem']);
+  expect(new X509Certificate(key).checkPrivateKey(createPrivateKey(key))).toBe(true);
+
+  secret.data = {};
+  const refusal = { code: 2, stderr: expect.stringContaining('/run/redis/bus-') };
+  expect(await apply(SLOWLOG)).toMatchObject(refusal);
+  expect(cluster.writes).toEqual([]);
 });
 
 test('more shards restart no member, and apply waits for their slots', async () => {

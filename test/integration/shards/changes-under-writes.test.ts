@@ -36,7 +36,7 @@ const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'scaling in separate commits, and out again onto the kept volumes',
-    engine: 'redis-8.6',
+    engine: 'redis-8.8',
     changes: [
       { rows: ['more-shards'], to: { shards: 4 } },
       { rows: ['drain-unknown'], to: { shards: 3, drainingShards: 1 } },
@@ -46,7 +46,7 @@ const SCENARIOS: readonly Scenario[] = [
   },
   {
     name: 'settings and members',
-    engine: 'redis-8.6',
+    engine: 'redis-8.8',
     changes: [
       {
         rows: ['settings', 'cluster-settings'],

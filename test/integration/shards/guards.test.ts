@@ -86,7 +86,7 @@ test('a member refuses a volume on which it cannot record the age of its data', 
 describe.each(
   enginesForTier(
     { engine: 'valkey-9.1', hasBusyBox: true },
-    { engine: 'redis-8.6', hasBusyBox: false },
+    { engine: 'redis-8.8', hasBusyBox: false },
   ),
 )('$engine, without nodes.conf:', ({ engine, hasBusyBox }) => {
   let release: LocalShards;

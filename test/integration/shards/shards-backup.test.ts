@@ -238,7 +238,7 @@ describe('the test load', () => {
 async function restoreLostShard(): Promise<void> {
   const backup = { schedule: '@daily', to: BackupStore.volume('backups'), retention: 1 };
   const masters = await start({
-    engine: requireEngine('redis-8.6'),
+    engine: requireEngine('redis-8.8'),
     redis: { auth: Auth.none(), backup },
     programs: busybox(),
   });
@@ -321,9 +321,10 @@ async function restoreLostShard(): Promise<void> {
   expect(readdirSync(store)).toEqual([file, 'cut.tar'].sort());
 }
 
+/** Without a password, because a bus with its own key rules out such moves. */
 async function repairHalfMovedSlot(engine: string): Promise<void> {
   const backup = { schedule: '@daily', to: BackupStore.volume('backups') };
-  const redis = { development: true, membersPerShard: 1, backup };
+  const redis = { development: true, membersPerShard: 1, backup, auth: Auth.none() };
   const [source, target] = await start({ engine: requireEngine(engine), redis });
   const send = (member: number, command: string, ...args: (string | number)[]) =>
     release.ask(member, (client) => client.call(command, ...args), PATIENT);
@@ -331,7 +332,7 @@ async function repairHalfMovedSlot(engine: string): Promise<void> {
   await send(source, 'MSET', '{06S}a', 1, '{06S}b', 2);
   await send(target, 'CLUSTER', 'SETSLOT', 0, 'IMPORTING', (await release.self(source)).id);
   await send(source, 'CLUSTER', 'SETSLOT', 0, 'MIGRATING', (await release.self(target)).id);
-  await send(source, 'MIGRATE', addresses([target]), 6379, '{06S}a', 0, 20_000, 'AUTH', PASSWORD);
+  await send(source, 'MIGRATE', addresses([target]), 6379, '{06S}a', 0, 20_000);
   const store = mkdtempSync(join(folder, 'store-'));
   const backUp = () => startJob(release, 'backup', { claims: { backups: store }, seconds: 180 });
   expect(await backUp().ended).toMatchObject({
@@ -364,7 +365,7 @@ if (programFolder('rclone') === undefined)
   notRun('backups of shards: install rclone 1.65 or newer');
 else {
   test('a lost shard comes back from a backup, and no backup lacks it', restoreLostShard);
-  test.each(enginesForTier('valkey-9.1', 'redis-8.6'))(
+  test.each(enginesForTier('valkey-9.1', 'redis-8.8'))(
     '%s: no backup succeeds with a half-moved slot',
     repairHalfMovedSlot,
   );

@@ -15,7 +15,7 @@ import { type Move, ShardsRun } from '../../support/servers/shards-run';
 import { memberNumber } from '../../support/servers/workloads';
 import { nightlyEngine } from '../../support/tier';
 
-const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.6'];
+const [VALKEY, REDIS] = ['valkey-9.1', 'redis-8.8'];
 
 /** Comes first in the pods' PATH. */
 const programs = mkdtempSync(join(tmpdir(), 'programs-'));

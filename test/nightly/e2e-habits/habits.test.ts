@@ -7,7 +7,7 @@ import { sessionWith } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
 import { CHART } from '../../support/e2e/helm-session';
 import { SentinelRelease } from '../../support/e2e/sentinel-release';
-import { ShardedRelease } from '../../support/e2e/sharded-release';
+import { busSecret, ShardedRelease } from '../../support/e2e/sharded-release';
 import { describeReport, type Load, openReconnectingWriter } from '../../support/load';
 import { until } from '../../support/servers/poll';
 
@@ -143,7 +143,10 @@ describe.each(COLUMNS)('$name:', ({ name, props, pods, grows, hasShards, usesHel
     });
   }
 
-  beforeAll(() => kubectl(`create secret generic redis --from-literal=redis-password=${PASSWORD}`));
+  beforeAll(async () => {
+    await kubectl(`create secret generic redis --from-literal=redis-password=${PASSWORD}`);
+    if (hasShards) await release.kubectl('create -f -', busSecret());
+  });
 
   row('revert half way', async () => {
     if (!grows) {

@@ -4,7 +4,7 @@ import { Engine } from '../../../lib';
 import { CHART, HELMS, helm, type Outcome, synth, template } from '../../support/chart/helm';
 import { cliSession, GENTLE, sessionWith } from '../../support/e2e/cli-session';
 import { run } from '../../support/e2e/command';
-import { ShardedRelease } from '../../support/e2e/sharded-release';
+import { busSecret, ShardedRelease } from '../../support/e2e/sharded-release';
 import type { TestRelease } from '../../support/e2e/test-release';
 import {
   ARGO_CD_FLAGS,
@@ -111,6 +111,7 @@ describe('shards', () => {
 
   step('a shard is pruned only after it was drained', async () => {
     await release.kubectl(CREATE_SECRET);
+    await release.kubectl('create -f -', busSecret());
     await commit({ shards: 4 });
     await release.settled(300);
     const keys = await OldKeys.seed(release.connection, 1000);

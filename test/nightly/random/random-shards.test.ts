@@ -99,7 +99,7 @@ async function play(run: ShardsRun, { shards, faults }: Round, random: () => num
   await run.apply({ drainingShards: 0 });
 }
 
-test.each(['valkey-9.1', 'redis-8.6'])(
+test.each(['valkey-9.1', 'redis-8.8'])(
   `${minutes} minutes of random faults lose no old key on %s (seed ${seed})`,
   async (engineName) => {
     const random = randomNumbers(seed);

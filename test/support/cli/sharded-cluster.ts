@@ -12,6 +12,8 @@ export interface FakeMember {
   slots: string;
   keys: number;
   heldBack?: boolean;
+  /** The keys of the bus, as PEM: the one that its pod has started with, and the Secret's. */
+  busKeys?: { loaded: string; mounted: string };
   moving?: boolean;
   /** kubectl cannot reach it. If it is `dead`, the other members cannot either. */
   silent?: 'hidden' | 'dead';
@@ -104,6 +106,8 @@ ${self.follows ? 'role:slave\nmaster_link_status:up' : 'role:master'}
 ${replicas.map(({ address }) => `slave0:ip=${address},port=6379,offset=90`)}
 master_repl_offset:100\nused_memory:10\nmaxmemory:100\ndb0:keys=${self.keys},expires=0
 === moving\n${self.moving ? 'yes' : ''}
+=== loadedBusKey\n${self.busKeys?.loaded ?? ''}
+=== mountedBusKey\n${self.busKeys?.mounted ?? ''}
 === nodes\n${self.view?.(view) ?? view}\n`;
   }
 

@@ -1,15 +1,28 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { generateBusKey } from '../../../cli/release';
 import { RedisCluster, type RedisClusterProps } from '../../../lib';
 import { createChart } from '..';
 import { type Address, type ShardsConnection, shardsSettled } from '../load';
 import { waitForRest } from './rest';
 import { PASSWORD, TestRelease } from './test-release';
 
+/** The Secret with the key of the bus, for a release named `redis`. */
+export const busSecret = () => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'redis-bus' },
+  stringData: { 'bus.pem': generateBusKey() },
+});
+
 /** A release with shards on the cluster that TEST_KUBECONFIG names. */
 export class ShardedRelease extends TestRelease<RedisClusterProps> {
   members: readonly string[] = [];
   connection: ShardsConnection = { nodes: [], password: PASSWORD };
+
+  override install(props?: RedisClusterProps, ...needed: object[]): Promise<void> {
+    return super.install(props, busSecret(), ...needed);
+  }
 
   /** Like `kubectl apply --prune`, this deletes the shards that the release no longer has. */
   async apply(props: RedisClusterProps): Promise<void> {

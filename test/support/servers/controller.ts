@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { claimName } from '../../../cli/release';
+import { claimName, generateBusKey } from '../../../cli/release';
 import type { Action } from '../../../cli/topology';
 import { until } from './poll';
 import { LocalRelease } from './release';
@@ -131,12 +131,12 @@ export class Controller {
       case 'wait':
         return void (await release.settled(400));
       case 'password': {
-        const { key, sameAs } = action;
+        const { key, sameAs, isBusKey } = action;
         if (key.key === undefined) throw new Error(`the keys of ${key.secret} are not known`);
         const secret = release.secrets[key.secret] ?? {};
         secret[key.key] = sameAs
           ? release.secrets[sameAs.secret][sameAs.key ?? '']
-          : (secret[key.key] ?? `${key.key}-value`);
+          : (secret[key.key] ?? (isBusKey ? generateBusKey() : `${key.key}-value`));
         release.secrets[key.secret] = secret;
         return;
       }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Chart } from 'cdk8s';
+import { generateBusKey } from '../../../cli/release';
 import { RedisCluster, type RedisClusterProps } from '../../../lib';
 import {
   type ClusterNode,
@@ -13,13 +14,18 @@ import {
 } from '../load';
 import type { Pod } from './kubelet';
 import { until } from './poll';
-import { LocalWorkloads } from './workloads';
+import { LocalWorkloads, type WorkloadsProps } from './workloads';
 
 /** The number of the manager's address. */
 const MANAGER = 98;
 
 /** A `RedisCluster` on this machine. Members have the numbers of `memberNumber`. */
 export class LocalShards extends LocalWorkloads<RedisClusterProps> {
+  constructor(props: WorkloadsProps<RedisClusterProps>) {
+    super(props);
+    this.secrets[`${this.name}-bus`] ??= { 'bus.pem': generateBusKey() };
+  }
+
   protected define(chart: Chart, props: RedisClusterProps): void {
     new RedisCluster(chart, this.name, props);
   }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run } from '../../../../cli';
 import { Kubectl } from '../../../../cli/kube';
-import { findRelease } from '../../../../cli/release';
+import { findRelease, generateBusKey } from '../../../../cli/release';
 import { planPromotion } from '../../../../cli/topology/cluster/promotion';
 import { readUndrained } from '../../../../cli/topology/cluster/scaling';
 import type { ClusterStatus } from '../../../../cli/topology/cluster/status';
@@ -98,6 +98,40 @@ SHARD  SLOTS  KEYS  MEMORY         MASTER          NODE  REPLICAS        LAG
     fake.member(0, 0).slots = '0-4095';
     fake.member(3, 0).slots = '4096-5460';
     expect((await run(['status'])).output).toMatch(/, now to shard 3$/m);
+  });
+
+  describe('with a key for the bus', () => {
+    const [first, second] = [generateBusKey(), generateBusKey()];
+    const using = (loaded: string, mounted = loaded) => {
+      const fake = new ShardedCluster();
+      for (const member of fake.members) member.busKeys = { loaded, mounted };
+      return fake;
+    };
+    const naming = (text: string) => ({ problems: [{ what: expect.stringContaining(text) }] });
+
+    it('is content if all members have that of the Secret', async () => {
+      using(first);
+      expect(await readStatus()).toMatchObject({ problems: [], code: 0 });
+    });
+
+    it('names the Secret as soon as its key was replaced', async () => {
+      using(first, second);
+      expect(await readStatus()).toMatchObject({ ...naming('redis-bus'), code: 2 });
+    });
+
+    it.each([undefined, { loaded: second, mounted: second }])(
+      'names a member that has none, or another',
+      async (busKeys) => {
+        using(first).member(1, 0).busKeys = busKeys;
+        expect(await readStatus()).toMatchObject(naming('redis-shard1-0'));
+      },
+    );
+
+    it('gives notice before a key expires', async () => {
+      using(first);
+      jest.spyOn(Date, 'now').mockReturnValue(Date.parse('9999-06-01'));
+      expect(await readStatus()).toMatchObject(naming('redis-bus'));
+    });
   });
 
   it('names a half-moved slot, with which nothing is downloaded', async () => {

@@ -31,7 +31,7 @@ function simulate(base: Script, objects: Manifest[], name: string, reply?: Answe
     if (isLookup && wanted.startsWith(name)) return reply;
     if (LOOKUP.test(call.line))
       return { kind: 'ConfigMap', metadata: { name: wanted }, data: { key: '' } };
-    if (call.line.startsWith('get secret ')) return 'keys: redis-password';
+    if (call.line.startsWith('get secret ')) return 'keys: redis-password bus.pem';
     return withTemplates(await base(call), objects);
   });
 }

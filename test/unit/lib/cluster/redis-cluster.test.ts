@@ -49,11 +49,17 @@ test.each<RedisClusterProps>([{ shards: 4 }, { shards: 32 }, { drainingShards: 1
   },
 );
 
-test('only Redis 8.12 and later without TLS are told to start with an unprotected bus', () => {
+test('only Redis 8.12 and later without a password or TLS are told to start with an unprotected bus', () => {
   const conf = (props: RedisClusterProps) => render(props).files['cluster.conf'];
   const engine = Engine.redis('8.12.0');
-  expect(conf({ engine })).toContain('cluster-bus-port-protected-mode no');
-  for (const props of [{ engine, ...SECURED }, { engine: Engine.redis('8.10') }, {}])
+  const auth = Auth.none();
+  expect(conf({ engine, auth })).toContain('cluster-bus-port-protected-mode no');
+  for (const props of [
+    { engine, ...SECURED },
+    { engine },
+    { engine: Engine.redis('8.10'), auth },
+    {},
+  ])
     expect(conf(props)).not.toContain('protected-mode');
 });
 
@@ -85,7 +91,15 @@ test('no client, however it is allowed, reaches the bus', () => {
 test('synth warns of a bus that nothing protects', () => {
   const networkPolicy = { enabled: false };
   expect(render({ networkPolicy, ...SECURED }).warnings).toEqual([]);
-  expect(render({ networkPolicy }).warnings).toEqual([expect.stringContaining('16379')]);
+  expect(render({ networkPolicy }).warnings).toEqual([]);
+  const open = render({ networkPolicy, auth: Auth.none() });
+  expect(open.warnings).toEqual([expect.stringContaining('16379')]);
+});
+
+test('a version with a TLS vulnerability is refused if the bus needs a key', () => {
+  const engine = Engine.redis('8.6.2');
+  expect(() => render({ engine })).toThrow('CVE-');
+  expect(() => render({ engine, auth: Auth.none() })).not.toThrow();
 });
 
 test('synth warns that four shards do not survive the loss of one of three nodes', () => {
