@@ -25,7 +25,7 @@ export function memberNetworkPolicy(
   const members = clientDestination(release);
   const podToPodPorts = [release.redisPort, release.busPort];
   // Argo CD and Flux leave the shards running when the release is removed from Git. The policy must
-  // stay too.
+  // stay too, or any pod could reach them.
   const metadata = release.metadata(release.name, preventPruning(release.annotations));
   return serverNetworkPolicy(network, metadata, members, {
     internalClients: [release.managerLabels],
